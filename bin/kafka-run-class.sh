@@ -152,10 +152,10 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     # needs no threads and no memory of its own. A broker with a heap of gigabytes wants -XX:+UseG1GC here.
     # Out of memory in one thread leaves a server that answers some and not others: end at once, the logs recover.
     KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError"
-    # Compiling took two fifths of the CPU time until the first answer, and half of that of the first minutes. So a method has to
-    # be called more often before it is compiled, and the optimizing compiler inlines less. The speed later is the same.
-    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileThresholdScaling=2 -XX:Tier4InvocationThreshold=15000"
-    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000"
+    # Compiling took two fifths of the CPU time until the first answer. So a method is interpreted twice as long as usual.
+    # The thresholds of the optimizing compiler stay: code that waits for it collects profiles, and runs at half the speed.
+    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier3InvocationThreshold=400 -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000"
+    # The optimizing compiler took half of the CPU time of the first minutes. It inlines less, and the speed later is the same.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
   fi
   # Netty records a stack trace for one buffer in 128 to find leaks; tests do that, a broker at work need not.
