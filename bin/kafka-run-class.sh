@@ -157,6 +157,11 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier3InvocationThreshold=400 -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000"
     # The optimizing compiler took half of the CPU time of the first minutes. It inlines less, and the speed later is the same.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
+    # Only optimized code uses the processor's instructions for AES-GCM. Until then TLS needs several times the CPU time.
+    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=quiet"
+    for cipher_class in CounterMode GCTR GHASH; do
+      KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$cipher_class::*,0.05"
+    done
   fi
   # Netty records a stack trace for one buffer in 128 to find leaks; tests do that, a broker at work need not.
   [ $role = broker ] && KAFKA_JVM_PERFORMANCE_OPTS+=" -Dio.netty.leakDetection.level=disabled"
