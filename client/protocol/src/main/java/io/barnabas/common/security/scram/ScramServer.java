@@ -14,6 +14,8 @@ public final class ScramServer extends AbstractSaslServer {
     /** The name of the extension by which a client says that it logs in with a delegation token. */
     private static final String TOKEN_EXTENSION = "tokenauth=true";
 
+    /** Real messages have about 200 bytes. The server keeps parts of the first one before the client has proved anything. */
+    private static final int MAX_MESSAGE_BYTES = 4096;
     /** Finds the credential of a user or a delegation token. */
     @FunctionalInterface
     public interface Credentials {
@@ -89,6 +91,9 @@ public final class ScramServer extends AbstractSaslServer {
         State before = state;
         // A failed exchange cannot be continued.
         state = State.FAILED;
+        if (response.length > MAX_MESSAGE_BYTES) {
+            throw new SaslException("Invalid SCRAM message: it has more than " + MAX_MESSAGE_BYTES + " bytes");
+        }
         byte[] answer;
         if (before == State.START) {
             answer = first(new String(response, UTF_8));

@@ -192,4 +192,15 @@ class ScramTest {
                 .getMessage();
         assertFalse(message.contains("*"), message);
     }
+
+    @Test
+    void shouldRefuseAHugeNonce() throws SaslException {
+        // Given
+        ScramMechanism mechanism = ScramMechanism.SCRAM_SHA_256;
+        ScramServer server = new ScramServer(mechanism, only(mechanism), () -> "server");
+        ScramClient client = new ScramClient(mechanism, USER, "pencil", false, () -> "n".repeat(5_000));
+        byte[] first = client.evaluateChallenge(new byte[0]);
+        // When, then
+        assertThrows(SaslException.class, () -> server.evaluateResponse(first));
+    }
 }
