@@ -67,7 +67,7 @@ public interface RequestHandler<Q extends ApiMessage> {
     /**
      * The most array elements in one request, counted through all its arrays: an element of two or three bytes on the
      * wire is an object of up to a hundred on the heap. Requests between brokers describe the whole cluster at once and
-     * may have more.
+     * may have more. For these APIs, a sender without ClusterAction gets the default limits of elements and bytes.
      */
     default int maxRequestElements() {
         return apiKey().clusterAction ? MAX_CLUSTER_REQUEST_ELEMENTS : DEFAULT_MAX_REQUEST_ELEMENTS;

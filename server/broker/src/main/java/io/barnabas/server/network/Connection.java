@@ -378,7 +378,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (gate != null) {
             gate.checkSize(frameBytes);
         }
-        services.dispatcher().check(head, frameBytes);
+        services.dispatcher().check(this, head, frameBytes);
     }
 
     Authorizer authorizer() {

@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.protocol.ApiKeys;
@@ -8,7 +10,12 @@ import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.security.AuthorizableRequest;
+import io.barnabas.server.security.Authorizer;
+import io.barnabas.server.security.Authorizer.Audit;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
+import java.net.InetAddress;
 
 /**
  * Reads a frame in place and calls the handler of its API, on the network thread. Stateless; shared by all connections.
@@ -33,11 +40,14 @@ final class RequestDispatcher {
      *
      * @throws InvalidRequestException when the complete request would be refused
      */
-    void check(ByteBuf head, int frameBytes) {
+    void check(Connection connection, ByteBuf head, int frameBytes) {
         RequestHandler<ApiMessage> handler = handlerOf(head);
-        if (frameBytes > handler.maxRequestBytes()) {
+        boolean unauthorized = lacksClusterAction(connection, handler.apiKey());
+        int maxBytes = maxBytes(handler, unauthorized);
+        if (frameBytes > maxBytes) {
             throw new InvalidRequestException(handler.apiKey().name + " request of " + frameBytes
-                    + " bytes is larger than the " + handler.maxRequestBytes() + " bytes allowed for this API");
+                    + " bytes is larger than the " + maxBytes + " bytes allowed for this API"
+                    + (unauthorized ? " without the permission ClusterAction" : ""));
         }
         if (isServed(handler, head.getShort(head.readerIndex() + VERSION_INDEX))) {
             RequestHeader.read(new MessageReader(head));
@@ -85,17 +95,37 @@ final class RequestDispatcher {
         if (!isServed(handler, frame.getShort(frame.readerIndex() + VERSION_INDEX))) {
             return unsupportedApiVersions(connection, handler, frame);
         }
-        if (frame.readableBytes() > handler.maxRequestBytes()) {
-            check(frame, frame.readableBytes());
+        boolean unauthorized = lacksClusterAction(connection, handler.apiKey());
+        if (frame.readableBytes() > maxBytes(handler, unauthorized)) {
+            check(connection, frame, frame.readableBytes());
         }
         int bytes = frame.readableBytes();
-        MessageReader reader = new MessageReader(frame, handler.maxRequestElements());
+        int maxElements = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS : handler.maxRequestElements();
+        MessageReader reader = new MessageReader(frame, maxElements);
         RequestHeader header = RequestHeader.read(reader);
         int bodyBytes = reader.remaining();
         ApiMessage message = ApiMessages.newRequest(handler.apiKey());
         message.read(reader, header.apiVersion());
         return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes);
     }
+
+    private static int maxBytes(RequestHandler<ApiMessage> handler, boolean unauthorized) {
+        return unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_BYTES : handler.maxRequestBytes();
+    }
+
+    /** Whether the API is for brokers and the sender is not one. This only selects the limits: the handler logs the denial. */
+    private static boolean lacksClusterAction(Connection connection, ApiKeys api) {
+        if (!api.clusterAction) {
+            return false;
+        }
+        UnreadRequest request = new UnreadRequest(api, connection.principal(), connection.clientAddress());
+        Authorizer authorizer = connection.authorizer();
+        return !authorizer.authorize(
+                request, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.HIDDEN);
+    }
+
+    private record UnreadRequest(ApiKeys apiKey, KafkaPrincipal principal, InetAddress clientAddress)
+            implements AuthorizableRequest {}
 
     /** ApiVersions in a version from the future: only the first three numbers can be relied on. */
     private static InFlightRequest unsupportedApiVersions(
