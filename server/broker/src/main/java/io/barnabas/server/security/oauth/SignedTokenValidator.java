@@ -66,9 +66,8 @@ public final class SignedTokenValidator implements TokenValidator {
             builder.setExpectedIssuer(issuer);
         }
         Collection<?> audience = (Collection<?>) settings.get("sasl.oauthbearer.expected.audience");
-        if (audience == null || audience.isEmpty()) {
-            builder.setSkipDefaultAudienceValidation();
-        } else {
+        // Without an expected audience, a token that names any audience is refused (RFC 7519, section 4.1.3).
+        if (audience != null && !audience.isEmpty()) {
             builder.setExpectedAudience(audience.toArray(new String[0]));
         }
         this.consumer = builder.build();

@@ -106,7 +106,9 @@ class LoginsTest {
     private static String token(RsaJsonWebKey key, String audience, float expiresInMinutes) throws Exception {
         JwtClaims claims = new JwtClaims();
         claims.setSubject("alice");
-        claims.setAudience(audience);
+        if (audience != null) {
+            claims.setAudience(audience);
+        }
         claims.setIssuedAtToNow();
         claims.setExpirationTimeMinutesInTheFuture(expiresInMinutes);
         JsonWebSignature signature = new JsonWebSignature();
@@ -159,6 +161,19 @@ class LoginsTest {
             assertThrows(ApiException.class, () -> logInWith(wrong, server), wrong);
             assertFalse(server.isComplete());
         }
+    }
+
+    @Test
+    void shouldRefuseATokenWithAnAudienceIfNoneIsExpected() throws Exception {
+        // Given
+        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
+        key.setKeyId("key");
+        Path keys = Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson());
+        String setting = "sasl.oauthbearer.jwks.endpoint.url=" + keys.toUri();
+        String foreign = token(key, "another-service", 10);
+        // When, then
+        assertEquals("User:alice", logInWith(token(key, null, 10), server("OAUTHBEARER", OAUTH, setting)));
+        assertThrows(ApiException.class, () -> logInWith(foreign, server("OAUTHBEARER", OAUTH, setting)));
     }
 
     @Test
