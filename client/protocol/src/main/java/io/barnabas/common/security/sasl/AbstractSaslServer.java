@@ -13,6 +13,12 @@ public abstract class AbstractSaslServer implements SaslServer {
     /** The negotiated property that is {@code true} if the client logged in with a delegation token (KIP-48). */
     public static final String BY_DELEGATION_TOKEN = "BY.DELEGATION.TOKEN";
 
+    /**
+     * The negotiated property with a {@code BooleanSupplier} that tells whether the client's credential has been revoked
+     * since the login. It is null if a revocation does not end the login.
+     */
+    public static final String CREDENTIAL_REVOKED = "CREDENTIAL.REVOKED";
+
     private final String mechanismName;
 
     protected AbstractSaslServer(String mechanismName) {

@@ -6,6 +6,7 @@ import io.barnabas.common.security.sasl.AbstractSaslServer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslException;
 
@@ -48,6 +49,7 @@ public final class ScramServer extends AbstractSaslServer {
     private State state = State.START;
     private Account account;
     private boolean isToken;
+    private BooleanSupplier revoked;
     private String clientNonce;
     /** The client's and the server's. */
     private String nonce;
@@ -82,6 +84,7 @@ public final class ScramServer extends AbstractSaslServer {
         return switch (name) {
             case CREDENTIAL_EXPIRES_MS -> account.expiresMs();
             case BY_DELEGATION_TOKEN -> isToken;
+            case CREDENTIAL_REVOKED -> revoked;
             default -> null;
         };
     }
@@ -125,6 +128,7 @@ public final class ScramServer extends AbstractSaslServer {
         if (account == null || clientNonce.isEmpty()) {
             throw new SaslException("Unknown user");
         }
+        revoked = isToken ? () -> credentials.find(user, true) == null : null;
         nonce = clientNonce + serverNonce;
         String answer = "r=" + nonce + ",s="
                 + Base64.getEncoder().encodeToString(account.credential().salt()) + ",i="

@@ -8,6 +8,7 @@ import io.barnabas.server.security.sasl.SaslServers.Mechanism;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -57,6 +58,9 @@ public final class SaslServerAuthenticator {
     private boolean byToken;
     private boolean expires;
     private long expiresNs;
+    /** Null if the credential cannot end before its time. */
+    private BooleanSupplier revoked;
+
     private boolean repeated;
     private int successes;
     private long lastStartNs;
@@ -96,7 +100,7 @@ public final class SaslServerAuthenticator {
 
     /** Whether the login has ended, so that only another one is accepted. */
     public boolean isExpired() {
-        return expires && time.nanoseconds() - expiresNs > 0;
+        return (expires && time.nanoseconds() - expiresNs > 0) || (revoked != null && revoked.getAsBoolean());
     }
 
     /**
@@ -203,6 +207,7 @@ public final class SaslServerAuthenticator {
         }
         principal = newPrincipal;
         byToken = Boolean.TRUE.equals(server.getNegotiatedProperty(AbstractSaslServer.BY_DELEGATION_TOKEN));
+        revoked = (BooleanSupplier) server.getNegotiatedProperty(AbstractSaslServer.CREDENTIAL_REVOKED);
         long lifetimeMs = lifetimeMs((Long) server.getNegotiatedProperty(AbstractSaslServer.CREDENTIAL_EXPIRES_MS));
         state = State.COMPLETE;
         successes++;

@@ -95,4 +95,15 @@ class SaslServerAuthenticatorTest {
         assertTrue(server.isByToken());
         assertEquals(TOKEN_MS, step.sessionLifetimeMs());
     }
+
+    @Test
+    void shouldExpireWhenItsTokenEndsEarly() throws SaslException {
+        // Given
+        logIn("id", true);
+        assertFalse(server.isExpired());
+        // When
+        tokens.clear();
+        // Then
+        assertTrue(server.isExpired());
+    }
 }
