@@ -6,7 +6,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /** Connects two TLS engines without a network. */
-final class Handshake {
+public final class Handshake {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final SSLEngine client;
@@ -20,7 +20,7 @@ final class Handshake {
     }
 
     /** @throws SSLException if one side refuses the other */
-    static void between(SSLEngine client, SSLEngine server) throws SSLException {
+    public static void between(SSLEngine client, SSLEngine server) throws SSLException {
         client.beginHandshake();
         server.beginHandshake();
         Handshake handshake = new Handshake(client, server);

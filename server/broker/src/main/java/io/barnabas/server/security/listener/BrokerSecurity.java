@@ -13,11 +13,11 @@ import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
 import io.barnabas.server.security.sasl.SaslServerFactory.ScramAccounts;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ public final class BrokerSecurity {
     private final FileStates files = new FileStates();
     private volatile Map<String, ListenerSecurity> listeners = Map.of();
     /** By the names of the listeners that brokers use among themselves. */
-    private volatile Map<String, ClientSecurity> links;
+    private final Map<String, ClientSecurity> links;
 
     private KafkaConfig config;
 
@@ -105,11 +105,6 @@ public final class BrokerSecurity {
                         e.getMessage());
             }
         }
-        try {
-            links = links(newConfig);
-        } catch (ConfigException e) {
-            LOG.error("Connections to other brokers keep their previous certificate: {}", e.getMessage());
-        }
     }
 
     private void replace(Listener listener, ListenerSecurity security) {
@@ -120,8 +115,11 @@ public final class BrokerSecurity {
                 renewed,
                 config.getBoolean("ssl.allow.dn.changes"),
                 config.getBoolean("ssl.allow.san.changes"));
-        if (links.containsKey(listener.name())) {
-            TlsReplacement.throwIfNotTrusted(renewed, TlsContext.forClient(TlsConfig.of(settings.tls())));
+        ClientSecurity link = links.get(listener.name());
+        if (link != null) {
+            // The links share the checked context. The files could change before a second read.
+            TlsReplacement.throwIfNotTrusted(renewed, renewed);
+            links.put(listener.name(), new ClientSecurity(link.protocol(), renewed, link.login()));
         }
         security.replaceTls(renewed);
     }
@@ -169,11 +167,11 @@ public final class BrokerSecurity {
     }
 
     private static Map<String, ClientSecurity> links(KafkaConfig config) {
-        Map<String, ClientSecurity> links = new HashMap<>();
+        Map<String, ClientSecurity> links = new ConcurrentHashMap<>();
         for (String listener : Set.copyOf(config.listeners().betweenBrokers())) {
             links.put(listener, clientSecurity(config, listener));
         }
-        return Map.copyOf(links);
+        return links;
     }
 
     private static ClientSecurity clientSecurity(KafkaConfig config, String listener) {
