@@ -63,7 +63,9 @@ final class TlsChangeRules {
 
     private static List<X509Certificate> certificates(String listener, Map<String, Object> settings) {
         try {
-            return TlsContext.forServer(TlsConfig.of(settings)).ownCertificates();
+            TlsContext tls = TlsContext.forServer(TlsConfig.of(settings));
+            tls.throwIfKeysDoNotMatch();
+            return tls.ownCertificates();
         } catch (ConfigException e) {
             throw new ConfigException("The listener " + listener + " cannot use these TLS settings: " + e.getMessage());
         }

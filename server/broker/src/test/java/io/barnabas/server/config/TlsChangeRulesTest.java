@@ -5,8 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.protocol.ApiException;
+import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,5 +107,21 @@ class TlsChangeRulesTest {
                 "The listener SSL has a certificate with the alternative names [broker, other], and the new one has only"
                         + " [broker]. ssl.allow.san.changes=true allows this.",
                 refusal(Map.of(PREFIX + "location", file("fewer"))));
+    }
+
+    @Test
+    void shouldRefuseACertificateWithTheWrongKey() throws IOException, GeneralSecurityException {
+        // Given
+        char[] password = "store-password".toCharArray();
+        KeyStore store = KeyStore.getInstance(new File(file("renewed")), password);
+        PrivateKey other = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
+        store.setKeyEntry("mykey", other, password, store.getCertificateChain("mykey"));
+        try (OutputStream out = Files.newOutputStream(Path.of(file("mixed")))) {
+            store.store(out, password);
+        }
+        // When, then
+        assertEquals(
+                "The listener SSL cannot use these TLS settings: The private key does not belong to the certificate",
+                refusal(Map.of(PREFIX + "location", file("mixed"))));
     }
 }

@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -169,6 +173,48 @@ public final class TlsContext {
             throw new IllegalStateException("A loaded key store can be read", e);
         }
         return certificates;
+    }
+
+    /**
+     * Checks that the key store can serve handshakes. A key store does not compare its keys with their certificates.
+     *
+     * @throws ConfigException if it has no private key, or one that does not belong to its certificate
+     */
+    public void throwIfKeysDoNotMatch() {
+        if (ownCertificates().isEmpty()) {
+            throw new ConfigException("The key store has no private key with a certificate");
+        }
+        char[] password = config.keyStore().keyPasswordChars();
+        try {
+            for (String alias : Collections.list(keyStore.aliases())) {
+                if (keyStore.getKey(alias, password == null ? new char[0] : password) instanceof PrivateKey key
+                        && !isPair(key, keyStore.getCertificate(alias).getPublicKey())) {
+                    throw new ConfigException("The private key does not belong to the certificate");
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw new ConfigException("The private key cannot be used with the certificate: " + e.getMessage());
+        }
+    }
+
+    private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
+        if (privateKey instanceof RSAKey first && publicKey instanceof RSAKey second) {
+            // This includes RSASSA-PSS, whose signatures would need parameters.
+            return first.getModulus().equals(second.getModulus());
+        }
+        String algorithm = privateKey.getAlgorithm();
+        Signature signature = Signature.getInstance(
+                switch (algorithm) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "RSA", "DSA" -> "SHA256with" + algorithm;
+                    default -> algorithm;
+                });
+        signature.initSign(privateKey);
+        signature.update((byte) 0);
+        byte[] signed = signature.sign();
+        signature.initVerify(publicKey);
+        signature.update((byte) 0);
+        return signature.verify(signed);
     }
 
     private KeyManager[] keyManagers() throws GeneralSecurityException {

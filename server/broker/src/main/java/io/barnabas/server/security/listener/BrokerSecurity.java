@@ -110,6 +110,7 @@ public final class BrokerSecurity {
     private void replace(Listener listener, ListenerSecurity security) {
         ListenerSettings settings = new ListenerSettings(config, listener.name());
         TlsContext renewed = TlsContext.forServer(serverTls(settings, listener.securityProtocol()));
+        renewed.throwIfKeysDoNotMatch();
         TlsReplacement.throwIfForOther(
                 security.tls(),
                 renewed,

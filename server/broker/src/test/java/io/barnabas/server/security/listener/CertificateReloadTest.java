@@ -138,4 +138,24 @@ class CertificateReloadTest {
         assertUses(PRESENT, "EXTERNAL");
         assertLinksUse(PRESENT);
     }
+
+    @Test
+    void shouldRefuseACertificateWithTheWrongKey() throws Exception {
+        // Given
+        start(PRESENT, RENEWED);
+        // When
+        switchTo(write(new PrivateKeyEntry(PRESENT.getPrivateKey(), RENEWED.getCertificateChain())));
+        // Then
+        assertUses(PRESENT, "EXTERNAL");
+    }
+
+    @Test
+    void shouldRefuseAKeyStoreWithoutAKey() throws Exception {
+        // Given
+        start(PRESENT);
+        // When
+        switchTo(write());
+        // Then
+        assertUses(PRESENT, "EXTERNAL");
+    }
 }
