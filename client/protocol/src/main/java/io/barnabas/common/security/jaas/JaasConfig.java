@@ -58,6 +58,15 @@ public final class JaasConfig {
                 .findFirst();
     }
 
+    /**
+     * The class names of the login modules in a section; empty if the section does not exist.
+     *
+     * @throws ConfigException if the file cannot be read or has another format
+     */
+    public static List<String> loginModules(String section) {
+        return entries(section).stream().map(JaasEntry::loginModule).toList();
+    }
+
     private static List<JaasEntry> entries(String section) {
         String property = System.getProperty(FILE_PROPERTY);
         if (property == null) {

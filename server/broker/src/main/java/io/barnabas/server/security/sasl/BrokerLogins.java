@@ -8,6 +8,7 @@ import io.barnabas.common.security.jaas.JaasEntry;
 import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -39,8 +40,16 @@ public final class BrokerLogins {
             }
             return Optional.of(entry);
         }
-        return JaasConfig.section(listener.toLowerCase(Locale.ROOT) + "." + SECTION, module)
-                .or(() -> JaasConfig.section(SECTION, module));
+        // A listener with its own section must not admit the users of the common one.
+        String own = listener.toLowerCase(Locale.ROOT) + "." + SECTION;
+        String section = JaasConfig.loginModules(own).isEmpty() ? SECTION : own;
+        List<String> modules = JaasConfig.loginModules(section);
+        if (!modules.isEmpty() && !modules.contains(module)) {
+            throw new ConfigException("The JAAS section " + section + " has only " + String.join(", ", modules)
+                    + ". Listener " + listener + " needs " + module + " for " + mechanism + ". Add it there, or set "
+                    + key + ".");
+        }
+        return JaasConfig.section(section, module);
     }
 
     /** @throws ConfigException if there is none; the message says where it belongs */
