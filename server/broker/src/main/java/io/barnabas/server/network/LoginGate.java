@@ -38,7 +38,7 @@ final class LoginGate {
         return login;
     }
 
-    /** Whether a token is being evaluated. The next frame has to wait. */
+    /** Whether a token is being evaluated or was refused. The next frame has to wait. */
     boolean isBusy() {
         return busy;
     }
@@ -116,8 +116,8 @@ final class LoginGate {
         frame.release();
         busy = true;
         login.evaluate(token, channel.eventLoop(), step -> {
-            busy = false;
             if (step.refusal() == null) {
+                busy = false;
                 channel.writeAndFlush(Unpooled.buffer(Integer.BYTES + step.token().length)
                         .writeInt(step.token().length)
                         .writeBytes(step.token()));

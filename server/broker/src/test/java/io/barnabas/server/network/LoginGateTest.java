@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.MetadataResponseData;
@@ -16,6 +17,7 @@ import io.barnabas.server.handler.SaslAuthenticateHandler;
 import io.barnabas.server.handler.SaslHandshakeHandler;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import java.io.ByteArrayOutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -168,6 +170,25 @@ class LoginGateTest {
             shouldServeARequestThatCameWithTheLogin();
         } finally {
             idle.forEach(TestClient::close);
+        }
+    }
+
+    @Test
+    void shouldReadNothingAfterARefusedTokenWithoutAHeader() {
+        // Given
+        short old = 0;
+        SaslHandshakeRequestData plain = new SaslHandshakeRequestData().setMechanism("PLAIN");
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (String password : List.of("wrong", "right")) {
+            all.writeBytes(TestClient.frame(ApiKeys.SASL_HANDSHAKE, old, 1, plain));
+            all.writeBytes(TestClient.frame(("\0alice\0" + password).getBytes(StandardCharsets.UTF_8)));
+        }
+        try (TestClient client = server.connect()) {
+            // When
+            client.send(all.toByteArray());
+            // Then
+            client.receive(ApiKeys.SASL_HANDSHAKE, old, 1, new SaslHandshakeResponseData());
+            assertThrows(UncheckedIOException.class, client::receive);
         }
     }
 }
