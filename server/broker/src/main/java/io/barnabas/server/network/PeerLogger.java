@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.LogLimit;
+import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +14,7 @@ public final class PeerLogger {
     // Apache's text and logger, because monitoring systems look for them.
     private static final Logger LOG = LoggerFactory.getLogger("org.apache.kafka.common.network.Selector");
 
+    private static final int MAX_REASON_CHARS = 1_000;
     private final LogLimit limit;
     private final String prefix;
 
@@ -23,6 +25,7 @@ public final class PeerLogger {
 
     /** Logs that a connection was closed, and why. */
     void closing(String peer, String connectionId, String reason) {
+        String text = printable(reason);
         String end = limit.admit();
         if (end == null) {
             LOG.debug(
@@ -30,7 +33,7 @@ public final class PeerLogger {
                     prefix,
                     peer,
                     connectionId,
-                    reason);
+                    text);
             return;
         }
         LOG.warn(
@@ -38,17 +41,24 @@ public final class PeerLogger {
                 prefix,
                 peer,
                 connectionId,
-                reason,
+                text,
                 end);
     }
 
     /** Logs that a client could not log in, and why. */
     public void failedLogin(String peer, String connectionId, String reason) {
+        String text = printable(reason);
         String end = limit.admit();
         if (end == null) {
-            LOG.debug("{} Failed authentication with {} (channelId={}) ({})", prefix, peer, connectionId, reason);
+            LOG.debug("{} Failed authentication with {} (channelId={}) ({})", prefix, peer, connectionId, text);
             return;
         }
-        LOG.info("{} Failed authentication with {} (channelId={}) ({}){}", prefix, peer, connectionId, reason, end);
+        LOG.info("{} Failed authentication with {} (channelId={}) ({}){}", prefix, peer, connectionId, text, end);
+    }
+
+    /** A reason can contain text that the client has chosen, such as a mechanism or the name in a certificate. */
+    private static String printable(String reason) {
+        boolean tooLong = reason != null && reason.length() > MAX_REASON_CHARS;
+        return LogText.escape(tooLong ? reason.substring(0, MAX_REASON_CHARS) + "..." : reason);
     }
 }

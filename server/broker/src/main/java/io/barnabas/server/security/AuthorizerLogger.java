@@ -1,5 +1,6 @@
 package io.barnabas.server.security;
 
+import io.barnabas.common.LogText;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclClient;
 import io.barnabas.common.acl.AclDecision;
@@ -49,10 +50,11 @@ public final class AuthorizerLogger {
             String name,
             int references) {
         String line(boolean allowed) {
-            return "Principal = " + principal + " is " + (allowed ? "Allowed" : "Denied") + " Operation = "
+            String line = "Principal = " + principal + " is " + (allowed ? "Allowed" : "Denied") + " Operation = "
                     + operation.title() + " from host = " + address.getHostAddress() + " on resource = " + type.title()
                     + ":" + (name == null ? "UNKNOWN:NONE" : "LITERAL:" + name) + " for request = " + api.name
                     + " with resourceRefCount = " + references;
+            return LogText.escape(line);
         }
     }
 

@@ -66,6 +66,22 @@ class PeerLoggerTest {
     }
 
     @Test
+    void shouldEscapeAndShortenTextOfClients() {
+        // Given
+        logger.setLevel(Level.INFO);
+        String reason = "PLAIN\nforged" + "x".repeat(30_000);
+        // When
+        log.failedLogin("/10.0.0.7", "id", reason);
+        log.closing("/10.0.0.7", "id", reason);
+        // Then
+        assertEquals(2, lines.size());
+        for (String line : lines) {
+            assertTrue(line.contains("PLAIN\\u000aforged"));
+            assertTrue(line.length() < 2_000);
+        }
+    }
+
+    @Test
     void shouldBoundTheLinesAndCountWhatItLeftOut() {
         // When
         for (int i = 0; i < 10_000; i++) {

@@ -165,4 +165,15 @@ class AclAuthorizerTest {
         // Then
         assertEquals(List.of(), lines);
     }
+
+    @Test
+    void shouldEscapeLineBreaksInNames() {
+        // Given
+        logger.setLevel(Level.INFO);
+        Request request = new Request(new KafkaPrincipal("User", "a\nb"), ApiKeys.JOIN_GROUP);
+        // When
+        authorizer.authorize(request, AclOperation.READ, ResourceType.GROUP, "c\rd", Audit.ONCE);
+        // Then
+        assertEquals(1, lines.get(0).lines().count());
+    }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.server.security.sasl;
 
+import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
 import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
@@ -194,7 +195,7 @@ public final class SaslServerAuthenticator {
         try {
             newPrincipal = mechanism.principal(server.getAuthorizationID());
         } catch (RuntimeException e) {
-            LOG.warn("Refusing a login because its name has no principal: {}", e.getMessage());
+            LOG.warn("Refusing a login because its name has no principal: {}", LogText.escape(e.getMessage()));
             state = State.FAILED;
             return new Step(null, 0, "Authentication failed: no rule gives this name a principal");
         }
