@@ -1,5 +1,6 @@
 package io.barnabas.server.security.oauth;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import java.io.IOException;
 import java.net.URI;
@@ -7,10 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
-import org.jose4j.jwk.HttpsJwks;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.JwtClaims;
@@ -18,7 +17,6 @@ import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
-import org.jose4j.keys.resolvers.HttpsJwksVerificationKeyResolver;
 import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.keys.resolvers.VerificationKeyResolver;
 import org.jose4j.lang.JoseException;
@@ -89,12 +87,7 @@ public final class SignedTokenValidator implements TokenValidator {
                 throw ConfigException.invalidValue(URL_KEY, url, "the file has no JSON Web Key Set: " + e.getMessage());
             }
         }
-        HttpsJwks jwks = new HttpsJwks(url);
-        long refreshMs = (Long) settings.get("sasl.oauthbearer.jwks.endpoint.refresh.ms");
-        jwks.setDefaultCacheDuration(TimeUnit.MILLISECONDS.toSeconds(refreshMs));
-        // Known keys stay in use while the provider does not answer.
-        jwks.setRetainCacheOnErrorDuration(TimeUnit.MILLISECONDS.toSeconds(refreshMs));
-        return new HttpsJwksVerificationKeyResolver(jwks);
+        return new ProviderKeys(url, (Long) settings.get("sasl.oauthbearer.jwks.endpoint.refresh.ms"), Time.SYSTEM);
     }
 
     @Override

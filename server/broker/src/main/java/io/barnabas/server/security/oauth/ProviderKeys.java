@@ -1,0 +1,94 @@
+package io.barnabas.server.security.oauth;
+
+import io.barnabas.common.Time;
+import java.io.IOException;
+import java.security.Key;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jose4j.http.Get;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.jwx.JsonWebStructure;
+import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
+import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
+import org.jose4j.lang.UnresolvableKeyException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The public keys of an identity provider. They are fetched when they are old or a token names an unknown one. Any client
+ * can cause that, and all logins share a few threads. So a fetch has its own thread, and logins wait only during its first
+ * seconds. Thread-safe.
+ */
+final class ProviderKeys implements VerificationKeyResolver {
+    /** Counted from the start of a fetch, for all logins together. */
+    static final long MAX_WAIT_MS = 5_000;
+    /** The shortest time between two fetches. */
+    static final long PAUSE_MS = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
+
+    private final String url;
+    private final long refreshMs;
+    private final Time time;
+    private volatile VerificationKeyResolver known = new JwksVerificationKeyResolver(List.of());
+    private volatile long endedNs;
+    /** Null before the first login. */
+    private Fetch last;
+
+    private record Fetch(Thread thread, long startedNs) {}
+
+    /** @param refreshMs the age at which the keys are fetched again */
+    ProviderKeys(String url, long refreshMs, Time time) {
+        this.url = url;
+        this.refreshMs = refreshMs;
+        this.time = time;
+        this.endedNs = time.nanoseconds();
+    }
+
+    @Override
+    public Key resolveKey(JsonWebSignature signature, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
+        if (elapsedMs(endedNs) >= refreshMs) {
+            await(maybeFetch());
+        }
+        try {
+            return known.resolveKey(signature, nesting);
+        } catch (UnresolvableKeyException unknown) {
+            await(maybeFetch());
+            return known.resolveKey(signature, nesting);
+        }
+    }
+
+    private synchronized Fetch maybeFetch() {
+        if (last == null || (!last.thread().isAlive() && elapsedMs(endedNs) >= PAUSE_MS)) {
+            last = new Fetch(new Thread(this::fetch, "jwks-fetch"), time.nanoseconds());
+            last.thread().setDaemon(true);
+            last.thread().start();
+        }
+        return last;
+    }
+
+    private void await(Fetch fetch) {
+        try {
+            TimeUnit.MILLISECONDS.timedJoin(fetch.thread(), MAX_WAIT_MS - elapsedMs(fetch.startedNs()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void fetch() {
+        try {
+            String json = new Get().get(url).getBody();
+            known = new JwksVerificationKeyResolver(new JsonWebKeySet(json).getJsonWebKeys());
+        } catch (IOException | JoseException | RuntimeException e) {
+            LOG.warn("Could not fetch the keys of the identity provider. Known keys stay in use: {}", e.toString());
+        } finally {
+            endedNs = time.nanoseconds();
+        }
+    }
+
+    private long elapsedMs(long sinceNs) {
+        return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds() - sinceNs);
+    }
+}

@@ -1,0 +1,122 @@
+package io.barnabas.server.security.oauth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.barnabas.common.ManualTime;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jose4j.jwk.EcJwkGenerator;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jws.AlgorithmIdentifiers;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.keys.EllipticCurves;
+import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
+import org.jose4j.lang.UnresolvableKeyException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(15)
+class ProviderKeysTest {
+    private static final long REFRESH_MS = 3_600_000;
+
+    private final ManualTime time = new ManualTime();
+    private final Semaphore requests = new Semaphore(0);
+    private volatile CompletableFuture<String> answer;
+    private HttpServer provider;
+    private VerificationKeyResolver keys;
+
+    @BeforeEach
+    void fetchTheFirstKey() throws Exception {
+        provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        provider.createContext("/", exchange -> {
+            requests.release();
+            byte[] body = answer.join().getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        provider.start();
+        keys = new ProviderKeys("http://127.0.0.1:" + provider.getAddress().getPort(), REFRESH_MS, time);
+        publish("first");
+        assertTrue(isKnown("first"));
+        requests.acquire();
+    }
+
+    @AfterEach
+    void stop() {
+        answer.complete("{}");
+        provider.stop(0);
+    }
+
+    private void publish(String id) throws JoseException {
+        JsonWebKey key = EcJwkGenerator.generateJwk(EllipticCurves.P256);
+        key.setKeyId(id);
+        answer = CompletableFuture.completedFuture(new JsonWebKeySet(key).toJson());
+    }
+
+    private boolean isKnown(String id) {
+        JsonWebSignature signature = new JsonWebSignature();
+        signature.setKeyIdHeaderValue(id);
+        signature.setAlgorithmHeaderValue(AlgorithmIdentifiers.ECDSA_USING_P256_CURVE_AND_SHA256);
+        try {
+            return keys.resolveKey(signature, List.of()) != null;
+        } catch (UnresolvableKeyException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void shouldFetchAnUnknownKeyAfterAPause() throws JoseException {
+        // Given
+        publish("second");
+        assertFalse(isKnown("second"));
+        // When
+        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        // Then
+        assertTrue(isKnown("second"));
+    }
+
+    @Test
+    void shouldForgetAWithdrawnKey() throws JoseException {
+        // When
+        publish("second");
+        time.pass(REFRESH_MS, TimeUnit.MILLISECONDS);
+        // Then
+        assertFalse(isKnown("first"));
+    }
+
+    @Test
+    void shouldKeepItsKeysIfAFetchFails() {
+        // When
+        answer = CompletableFuture.completedFuture("not JSON");
+        time.pass(REFRESH_MS, TimeUnit.MILLISECONDS);
+        // Then
+        assertTrue(isKnown("first"));
+    }
+
+    @Test
+    void shouldStopWaitingForAProviderThatHangs() throws InterruptedException {
+        // Given
+        answer = new CompletableFuture<>();
+        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        new Thread(() -> isKnown("unknown")).start();
+        requests.acquire();
+        // When
+        time.pass(ProviderKeys.MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        // Then
+        for (int i = 0; i < 100; i++) {
+            assertFalse(isKnown("unknown-" + i));
+        }
+        assertTrue(isKnown("first"));
+    }
+}
