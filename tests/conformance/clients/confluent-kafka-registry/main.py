@@ -33,6 +33,8 @@ class Uses:
     def __init__(self, bootstrap, url, prefix):
         self.bootstrap, self.prefix = bootstrap, prefix
         self.registry = SchemaRegistryClient({"url": url})
+        # With the client of the serializers, deserializers would find each schema in its cache.
+        self.reader = SchemaRegistryClient({"url": url})
 
     def exchange(self, name, value, serializer, deserializer):
         """Sends a record through a topic."""
@@ -50,17 +52,17 @@ class Uses:
         assert found == value, f"expected {value}, found {found}"
 
     def avro(self):
-        self.exchange("avro", ORDER, AvroSerializer(self.registry, AVRO), AvroDeserializer(self.registry))
+        self.exchange("avro", ORDER, AvroSerializer(self.registry, AVRO), AvroDeserializer(self.reader))
 
     def json(self):
         self.exchange("json", ORDER, JSONSerializer(JSON, self.registry),
-                      JSONDeserializer(None, schema_registry_client=self.registry))
+                      JSONDeserializer(None, schema_registry_client=self.reader))
 
     def protobuf(self):
         order = order_class()
         self.exchange("protobuf", order(**ORDER),
                       ProtobufSerializer(order, self.registry, {"use.deprecated.format": False}),
-                      ProtobufDeserializer(order, {"use.deprecated.format": False}, self.registry))
+                      ProtobufDeserializer(order, {"use.deprecated.format": False}, self.reader))
 
     def registry_calls(self):
         """The calls that administrators make."""

@@ -67,6 +67,11 @@ record Call(Request request, String context, List<String> arguments) {
         }
     }
 
+    /** The format in which the client wants schemas; empty for the stored text. */
+    String format() {
+        return request.parameter("format");
+    }
+
     boolean flag(String name) {
         return request.parameter(name).equalsIgnoreCase("true");
     }

@@ -34,7 +34,7 @@ final class SchemaRoutes {
         router.add(
                 "GET",
                 "/schemas/ids/*/schema",
-                call -> Answer.text(versions(call).get(0).content().text()));
+                call -> Answer.text(schema(call).content().text()));
         router.add("GET", "/schemas/ids/*/subjects", this::subjects);
         router.add("GET", "/schemas/ids/*/versions", this::subjectVersions);
         router.add("GET", "/contexts", this::contexts);
@@ -87,11 +87,15 @@ final class SchemaRoutes {
                 call.id(), call.subject(call.request().parameter("subject")).toString());
     }
 
+    private SchemaVersion schema(Call call) {
+        return schemas.formatted(versions(call).get(0), call.format());
+    }
+
     private Answer byId(Call call) {
-        List<SchemaVersion> versions = versions(call);
-        ObjectNode json = SchemaJson.of(versions.get(0).content());
+        SchemaVersion schema = schema(call);
+        ObjectNode json = SchemaJson.of(schema.content());
         if (call.flag("fetchMaxId")) {
-            json.put("maxId", schemas.maxId(versions.get(0).subject()));
+            json.put("maxId", schemas.maxId(schema.subject()));
         }
         return Answer.json(json);
     }

@@ -81,7 +81,7 @@ final class SubjectRoutes {
     }
 
     private SchemaVersion version(Call call) {
-        return schemas.version(call.subject(), call.version(), call.flag("deleted"));
+        return schemas.formatted(schemas.version(call.subject(), call.version(), call.flag("deleted")), call.format());
     }
 
     private Answer referencedBy(Call call) {
@@ -103,7 +103,7 @@ final class SubjectRoutes {
             schemas.version(call.subject(), Schemas.LATEST, includeDeleted);
             throw new RegistryException(40403, "Schema not found");
         }
-        return Answer.json(SchemaJson.of(found.get()));
+        return Answer.json(SchemaJson.of(schemas.formatted(found.get(), call.format())));
     }
 
     private Answer register(Call call) {

@@ -12,4 +12,8 @@ import java.util.List;
  * @param references the versions that it uses directly
  * @param contract the fields {@code metadata} and {@code ruleSet} as the client sent them; null if it has neither
  */
-public record Content(String type, String text, List<SchemaReference> references, ObjectNode contract) {}
+public record Content(String type, String text, List<SchemaReference> references, ObjectNode contract) {
+    public Content withText(String newText) {
+        return new Content(type, newText, references, contract);
+    }
+}

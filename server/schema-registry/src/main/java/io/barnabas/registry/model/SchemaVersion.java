@@ -16,7 +16,7 @@ public record SchemaVersion(
         return new SchemaVersion(subject, version, id, content, true, otherFields);
     }
 
-    SchemaVersion withContent(Content newContent) {
+    public SchemaVersion withContent(Content newContent) {
         return new SchemaVersion(subject, version, id, newContent, isDeleted, otherFields);
     }
 }

@@ -9,6 +9,8 @@ import io.barnabas.registry.storage.Change;
 import io.barnabas.registry.storage.Store;
 import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,21 @@ public final class Schemas {
             // Most requests are about registered schemas. They need no parsing.
             return sent;
         }
-        return new Content(sent.type(), texts.parse(subject, sent).canonicalText(), sent.references(), sent.contract());
+        return sent.withText(texts.parse(subject, sent).canonicalText());
+    }
+
+    /**
+     * A version with its schema in the format that a client asks for.
+     *
+     * @param format {@code serialized} turns Protobuf into a descriptor in Base64; other formats and types keep the stored text
+     */
+    public SchemaVersion formatted(SchemaVersion version, String format) {
+        Content stored = version.content();
+        if (!format.equals("serialized") || !stored.type().equals(SchemaType.PROTOBUF.name())) {
+            return version;
+        }
+        String text = ((ProtobufSchema) texts.parse(version.subject(), stored)).serializedText();
+        return version.withContent(stored.withText(text));
     }
 
     /** The version of a subject with a content. */

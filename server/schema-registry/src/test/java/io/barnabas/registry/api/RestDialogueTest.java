@@ -374,4 +374,24 @@ class RestDialogueTest {
                   422 {"error_code":42201,"message":"Empty schema"}
                 """);
     }
+
+    @Test
+    void shouldReturnProtobufAsDescriptorOnRequest() throws Exception {
+        play(
+                """
+                POST /subjects/p/versions {"schemaType":"PROTOBUF","schema":"message M {}"}
+                  200 {"id":1}
+                GET /schemas/ids/1?format=serialized
+                  200 {"schemaType":"PROTOBUF","schema":"CgxzY2hlbWEucHJvdG8iAwoBTQ=="}
+                GET /subjects/p/versions/latest?format=serialized
+                  200 {"subject":"p","version":1,"id":1,"schemaType":"PROTOBUF","schema":"CgxzY2hlbWEucHJvdG8iAwoBTQ=="}
+                POST /subjects/p?format=serialized {"schemaType":"PROTOBUF","schema":"message M {}"}
+                  200 {"subject":"p","version":1,"id":1,"schemaType":"PROTOBUF","schema":"CgxzY2hlbWEucHJvdG8iAwoBTQ=="}
+                POST /subjects/u/versions {USER1}
+                  200 {"id":2}
+                GET /schemas/ids/2?format=serialized
+                  200 {USER1}
+                """);
+        assertEquals("CgxzY2hlbWEucHJvdG8iAwoBTQ==", text(send("GET", "/schemas/ids/1/schema?format=serialized", "")));
+    }
 }
