@@ -42,7 +42,10 @@ final class ConnectJson {
             out.writeStartObject();
             for (Field field : struct.schema().fields()) {
                 out.writeFieldName(field.name());
-                write(out, field.schema(), struct.get(field));
+                // A null of an optional field stays a null, even if the field has a default.
+                Object member =
+                        field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
+                write(out, field.schema(), member);
             }
             out.writeEndObject();
         } else if (value instanceof Map<?, ?> map) {

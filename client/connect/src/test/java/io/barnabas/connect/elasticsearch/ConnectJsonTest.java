@@ -79,6 +79,18 @@ class ConnectJsonTest {
         assertThrows(DataException.class, () -> json(null, Map.of("x", new Object())));
     }
 
+    @Test
+    void shouldUseDefaultsOnlyForRequiredFields() throws IOException {
+        Schema schema = SchemaBuilder.struct()
+                .field(
+                        "optional",
+                        SchemaBuilder.int32().optional().defaultValue(1).build())
+                .field("required", SchemaBuilder.int32().defaultValue(2).build())
+                .build();
+
+        assertEquals("{\"optional\":null,\"required\":2}", json(schema, new Struct(schema)));
+    }
+
     private static String json(Schema schema, Object value) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
