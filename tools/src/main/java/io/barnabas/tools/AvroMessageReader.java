@@ -10,9 +10,9 @@ import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.AvroJson;
 import io.barnabas.schema.serde.RecordFormatException;
-import io.barnabas.schema.serde.RecordHeader;
 import io.barnabas.schema.serde.SubjectNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,11 +87,13 @@ final class AvroMessageReader implements MessageReader {
         return (topic, line) -> {
             byte[] value = AvroJson.fromJson(schema.schema(), new String(line, StandardCharsets.UTF_8));
             if (id != null) {
-                return RecordHeader.prepend(Integer.parseInt(id.trim()), value);
+                return AvroFraming.wrap(Integer.parseInt(id.trim()), schema.schema(), value);
             }
             String subject = names.subject(topic, part.equals("key"), schema.schema());
-            return RecordHeader.prepend(
-                    registers ? registry.register(subject, text) : registry.find(subject, text), value);
+            return AvroFraming.wrap(
+                    registers ? registry.register(subject, text) : registry.find(subject, text),
+                    schema.schema(),
+                    value);
         };
     }
 

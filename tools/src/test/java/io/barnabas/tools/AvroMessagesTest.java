@@ -134,4 +134,11 @@ class AvroMessagesTest {
                 .getMessage()
                 .contains("set --property key.deserializer="));
     }
+
+    @Test
+    void shouldWritePlainBytesWithoutTheirLength() throws IOException {
+        assertArrayEquals(
+                new byte[] {0, 0, 0, 0, 7, 'a'},
+                reader("\"a\"", "value.schema=\"bytes\"").read().value());
+    }
 }

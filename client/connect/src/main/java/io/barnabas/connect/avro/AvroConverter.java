@@ -7,7 +7,7 @@ import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
-import io.barnabas.schema.serde.BinaryInput;
+import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordHeader;
 import io.barnabas.schema.serde.SubjectNames;
@@ -82,7 +82,7 @@ public final class AvroConverter implements Converter {
             BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
             new AvroWriter(encoder).write(known, writer.schema(), value);
             encoder.flush();
-            return RecordHeader.prepend(writer.id(), bytes.toByteArray());
+            return AvroFraming.wrap(writer.id(), writer.schema(), bytes.toByteArray());
         } catch (SchemaRegistryException e) {
             throw failure("The schema of a record for topic " + topic + " cannot be registered", e);
         } catch (ClassCastException e) {
@@ -131,8 +131,7 @@ public final class AvroConverter implements Converter {
         }
         try {
             ReaderSchema reader = reader(RecordHeader.schemaId(data));
-            Object value =
-                    new AvroReader(new BinaryInput(data, RecordHeader.BYTES)).read(reader.avro(), reader.schema());
+            Object value = new AvroReader(AvroFraming.unwrap(reader.avro(), data)).read(reader.avro(), reader.schema());
             return new SchemaAndValue(reader.schema(), value);
         } catch (SchemaRegistryException e) {
             throw failure("The schema of a record of topic " + topic + " cannot be read", e);

@@ -286,4 +286,13 @@ class AvroConverterTest {
         registry.close();
         assertThrows(RetriableException.class, () -> unreachable.fromConnectData("t", null, 1));
     }
+
+    @Test
+    void shouldStorePlainBytesWithoutTheirLength() {
+        assertArrayEquals(
+                new byte[] {0, 0, 0, 0, 1, 9}, converter().fromConnectData("t", Schema.BYTES_SCHEMA, new byte[] {9}));
+        assertSurvives(Schema.BYTES_SCHEMA, new byte[0]);
+        assertSurvives(Schema.BYTES_SCHEMA, new byte[200]);
+        assertSurvives(Schema.OPTIONAL_BYTES_SCHEMA, new byte[] {9});
+    }
 }

@@ -49,7 +49,7 @@ public final class RecordText {
         BinaryInput input = new BinaryInput(data, RecordHeader.BYTES);
         String json =
                 switch (schema.type()) {
-                    case AVRO -> AvroToJson.convert(((AvroSchema) schema).schema(), input);
+                    case AVRO -> avro((AvroSchema) schema, data);
                     case JSON -> input.readText((long) data.length - RecordHeader.BYTES);
                     case PROTOBUF -> protobuf((ProtobufSchema) schema, input);
                 };
@@ -62,6 +62,10 @@ public final class RecordText {
         } catch (InvalidSchemaException e) {
             throw new RecordFormatException("The schema " + id + " of the record cannot be used. " + e.getMessage(), e);
         }
+    }
+
+    private static String avro(AvroSchema avro, byte[] data) {
+        return AvroToJson.convert(avro.schema(), AvroFraming.unwrap(avro.schema(), data));
     }
 
     private static String protobuf(ProtobufSchema schema, BinaryInput input) {

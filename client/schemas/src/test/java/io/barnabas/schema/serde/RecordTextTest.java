@@ -97,4 +97,9 @@ class RecordTextTest {
         assertThrows(RecordFormatException.class, () -> protobuf("02 02 08 01"));
         assertThrows(RecordFormatException.class, () -> protobuf("02 02 4a ff ff ff ff 0f"));
     }
+
+    @Test
+    void shouldShowPlainBytesThatHaveNoLength() {
+        assertEquals("\"ab\"", json(SchemaText.of(SchemaType.AVRO, "\"bytes\""), new byte[] {'a', 'b'}));
+    }
 }
