@@ -60,8 +60,9 @@ final class BulkActions {
                     + " transformation HoistField.");
         }
         String index = config.indexOf(record.topic());
+        // A transformation can merge topics. Only the original position is unique.
         String id = ignoresKey
-                ? record.topic() + "+" + record.kafkaPartition() + "+" + record.kafkaOffset()
+                ? record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
                 : idFromKey(record.key());
         return Optional.of(new BulkAction(record, index + "/" + id, replaces, lines(record, index, id)));
     }

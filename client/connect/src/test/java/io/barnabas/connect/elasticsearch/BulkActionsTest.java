@@ -78,6 +78,15 @@ class BulkActionsTest {
         assertMessage("ExtractField$Key", actions, record(Map.of("id", 1), Map.of()));
     }
 
+    @Test
+    void shouldUseThePositionBeforeTransformationsAsId() {
+        SinkRecord routed = record(null, Map.of()).newRecord("all", 0, null, null, null, Map.of(), null);
+
+        BulkAction action = actions(Map.of("key.ignore", "true")).of(routed).orElseThrow();
+
+        assertEquals("all/_Orders+3+42", action.document());
+    }
+
     private static void assertMessage(String part, BulkActions actions, SinkRecord record) {
         String message =
                 assertThrows(DataException.class, () -> actions.of(record)).getMessage();
