@@ -41,7 +41,7 @@ final class BulkWriter {
         List<byte[]> body = actions.stream().map(BulkAction::lines).toList();
         Response response = client.send("POST", PATH, "application/x-ndjson", body);
         int status = response.status();
-        if (status == 400 || status == 413) {
+        if (DocumentErrors.isCausedByDocument(status, response.body().path("error"))) {
             if (actions.size() == 1) {
                 refuse(actions.get(0), status, response.body().path("error"));
                 return;
@@ -78,7 +78,7 @@ final class BulkWriter {
             if (SearchClient.isTemporary(status) || status == 409 && !action.versioned()) {
                 waiting.add(action.document());
                 reason = SearchClient.reason(status, item.getValue().path("error"));
-            } else if (status == 400 || status == 413) {
+            } else if (DocumentErrors.isCausedByDocument(status, item.getValue().path("error"))) {
                 refuse(action, status, item.getValue().path("error"));
             } else if (status < 300
                     || status == 409

@@ -19,6 +19,8 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ElasticsearchSinkTaskTest {
     private final FakeSearchServer server;
@@ -120,7 +122,7 @@ class ElasticsearchSinkTaskTest {
         assertEquals(2, context.deadLetters.size(), context.deadLetters.toString());
         assertTrue(context.deadLetters.get(0).contains("no key"));
         assertTrue(context.deadLetters.get(1).contains("Record 0 of partition orders-3"));
-        assertTrue(context.deadLetters.get(1).contains("error_400: reason"));
+        assertTrue(context.deadLetters.get(1).contains("mapper_parsing_exception: reason"));
     }
 
     @Test
@@ -257,6 +259,28 @@ class ElasticsearchSinkTaskTest {
                 "{\"mappings\":{\"properties\":{\"age\":{\"type\":\"short\"},\"dates\":{\"type\":\"date\"}}}}",
                 server.requests.get(1).body());
         assertEquals(3, server.requests.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "index_closed_exception, closed",
+        "validation_exception, Validation Failed: 1: this action would add [2] shards",
+        "illegal_argument_exception, Validation Failed: 1: this action would add [2] total shards",
+        "illegal_argument_exception, no write index is defined for alias [orders]"
+    })
+    void shouldNotSkipRecordsBecauseOfTheIndex(String type, String reason) {
+        // Given a server that refuses an action, and then a whole request
+        start(Map.of("errors.tolerance", "all"));
+        String answer = "{\"status\":400,\"error\":{\"type\":\"%s\",\"reason\":\"%s\"}}".formatted(type, reason);
+        server.willAnswerItems("{\"index\":" + answer + "}");
+        server.willAnswer(400, answer);
+
+        // When
+        assertThrows(ConnectException.class, () -> task.put(List.of(record(0, "a"))));
+        assertThrows(ConnectException.class, () -> task.put(List.of(record(0, "a"))));
+
+        // Then
+        assertEquals(List.of(), context.deadLetters);
     }
 
     private void start(Map<String, String> changes) {

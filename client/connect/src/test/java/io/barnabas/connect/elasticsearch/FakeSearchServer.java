@@ -43,10 +43,10 @@ final class FakeSearchServer implements AutoCloseable {
     }
 
     static String item(int status) {
+        String type = status == 400 ? "mapper_parsing_exception" : "error_" + status;
         return status < 300
                 ? "{\"index\":{\"status\":" + status + "}}"
-                : "{\"index\":{\"status\":" + status + ",\"error\":{\"type\":\"error_" + status
-                        + "\",\"reason\":\"reason\"}}}";
+                : "{\"index\":{\"status\":" + status + ",\"error\":{\"type\":\"" + type + "\",\"reason\":\"reason\"}}}";
     }
 
     private void handle(HttpExchange exchange) throws IOException {
