@@ -1,7 +1,6 @@
 package io.barnabas.registry.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.storage.Store;
@@ -11,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares a schema with the versions of its subject. */
 final class Compatibility {
@@ -40,9 +41,17 @@ final class Compatibility {
 
     /** The level that applies to a subject. */
     CompatibilityLevel level(Subject subject) {
-        ObjectNode config = store.read(state -> state.configFor(subject));
-        JsonNode own = config == null ? null : config.get("compatibilityLevel");
-        return own == null ? defaultLevel : level(own.asText()).orElse(defaultLevel);
+        return store.read(state -> level(state, subject, defaultLevel));
+    }
+
+    /** The level of a subject, or else that of its context. A configuration need not have a level. */
+    static CompatibilityLevel level(RegistryState state, Subject subject, CompatibilityLevel defaultLevel) {
+        return Stream.of(subject, subject.wholeContext())
+                .map(state::config)
+                .filter(Objects::nonNull)
+                .flatMap(config -> level(config.path("compatibilityLevel").asText()).stream())
+                .findFirst()
+                .orElse(defaultLevel);
     }
 
     /**

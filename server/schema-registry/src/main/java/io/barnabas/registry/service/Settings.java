@@ -46,8 +46,17 @@ public final class Settings {
             throw new RegistryException(
                     40408, "Subject '" + scope + "' does not have subject-level compatibility configured");
         }
-        ObjectNode config = JsonNodeFactory.instance.objectNode().put(LEVEL, defaultLevel.name());
-        return own == null ? config : config.setAll(own);
+        return store.read(state -> withLevel(state, scope, own));
+    }
+
+    /** Clients expect a level in every configuration, also if it is inherited. */
+    private ObjectNode withLevel(RegistryState state, Subject scope, ObjectNode config) {
+        return copyOf(config)
+                .put(LEVEL, Compatibility.level(state, scope, defaultLevel).name());
+    }
+
+    private static ObjectNode copyOf(ObjectNode config) {
+        return config == null ? JsonNodeFactory.instance.objectNode() : config.deepCopy();
     }
 
     /**
@@ -70,9 +79,7 @@ public final class Settings {
         store.write(() -> store.read(state -> {
             throwIfReadOnly(scope, state.modeFor(scope));
             ObjectNode old = state.config(scope);
-            ObjectNode changed = old == null
-                    ? JsonNodeFactory.instance.objectNode().put(LEVEL, defaultLevel.name())
-                    : old.deepCopy();
+            ObjectNode changed = copyOf(old);
             changed.setAll(changes);
             return changed.equals(old)
                     ? Store.Decision.unchanged(null)
@@ -92,7 +99,7 @@ public final class Settings {
                 throw RegistryException.subjectNotFound(scope);
             }
             throwIfReadOnly(scope, state.modeFor(scope));
-            return new Store.Decision<>(List.of(Change.config(scope, null)), old);
+            return new Store.Decision<>(List.of(Change.config(scope, null)), withLevel(state, scope, old));
         }));
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Dialogues with the answers that Confluent's registry 7.7 gives. */
+/** Dialogues with the answers that Confluent's registry 7.7 gives, and with cases of our own. */
 class RestDialogueTest {
     private static final String RECORD = "{\\\"type\\\":\\\"record\\\",\\\"name\\\":\\\"User\\\",\\\"fields\\\":[%s]}";
     private static final String LONG = "{\\\"name\\\":\\\"id\\\",\\\"type\\\":\\\"long\\\"}";
@@ -393,5 +393,24 @@ class RestDialogueTest {
                   200 {USER1}
                 """);
         assertEquals("CgxzY2hlbWEucHJvdG8iAwoBTQ==", text(send("GET", "/schemas/ids/1/schema?format=serialized", "")));
+    }
+
+    @Test
+    void shouldKeepInheritingTheLevelAfterAnotherSettingChanges() throws Exception {
+        play(
+                """
+                PUT /config {"compatibility":"FULL_TRANSITIVE"}
+                  200 {"compatibility":"FULL_TRANSITIVE"}
+                PUT /config/s {"normalize":true}
+                  200 {"normalize":true}
+                GET /config/s
+                  200 {"compatibilityLevel":"FULL_TRANSITIVE","normalize":true}
+                PUT /config {"compatibility":"NONE"}
+                  200 {"compatibility":"NONE"}
+                POST /subjects/s/versions {USER1}
+                  200 {"id":1}
+                POST /subjects/s/versions {OTHER}
+                  200 {"id":2}
+                """);
     }
 }
