@@ -45,12 +45,25 @@ final class ConnectSchemas {
         if (doc != null) {
             builder.doc(doc);
         }
-        Object value =
-                field != null && field.hasDefaultValue() ? field.defaultVal() : type.getObjectProp(Properties.DEFAULT);
-        if (value != null && value != JsonProperties.NULL_VALUE && types.size() == 1 && type.getType() != Type.RECORD) {
-            builder.defaultValue(LogicalValues.fromRaw(builder, raw(builder, value)));
+        if (types.size() == 1 && type.getType() != Type.RECORD) {
+            addDefault(builder, type, field);
         }
         return builder.build();
+    }
+
+    private static void addDefault(
+            SchemaBuilder builder, org.apache.avro.Schema type, org.apache.avro.Schema.Field field) {
+        try {
+            Object value = field != null && field.hasDefaultValue()
+                    ? field.defaultVal()
+                    : type.getObjectProp(Properties.DEFAULT);
+            if (value != null && value != JsonProperties.NULL_VALUE) {
+                builder.defaultValue(connectValue(builder, value));
+            }
+        } catch (RuntimeException e) {
+            // The default contains a record or has a wrong type, which registries accept.
+            // Records can be read without it, because they contain all their fields.
+        }
     }
 
     private SchemaBuilder union(List<org.apache.avro.Schema> types) {
@@ -157,6 +170,13 @@ final class ConnectSchemas {
     }
 
     /** A default value of an Avro schema in the type that Connect expects. */
+    private static Object connectValue(Schema schema, Object value) {
+        if (value == null) {
+            throw new DataException("Avro could not read a part of the default");
+        }
+        return value == JsonProperties.NULL_VALUE ? null : LogicalValues.fromRaw(schema, raw(schema, value));
+    }
+
     private static Object raw(Schema schema, Object value) {
         return switch (schema.type()) {
             case INT8 -> ((Number) value).byteValue();
@@ -168,11 +188,13 @@ final class ConnectSchemas {
             case BYTES -> value instanceof String text ? text.getBytes(StandardCharsets.ISO_8859_1) : value;
             case ARRAY ->
                 ((Collection<?>) value)
-                        .stream().map(item -> raw(schema.valueSchema(), item)).toList();
+                        .stream()
+                                .map(item -> connectValue(schema.valueSchema(), item))
+                                .toList();
             case MAP -> {
                 Map<Object, Object> values = new LinkedHashMap<>();
                 if (value instanceof Map<?, ?> map) {
-                    map.forEach((key, each) -> values.put(key, raw(schema.valueSchema(), each)));
+                    map.forEach((key, each) -> values.put(key, connectValue(schema.valueSchema(), each)));
                 }
                 yield values;
             }

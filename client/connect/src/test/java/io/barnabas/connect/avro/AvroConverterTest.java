@@ -30,6 +30,8 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AvroConverterTest {
     private MemoryRegistry registry;
@@ -52,6 +54,10 @@ class AvroConverterTest {
         AvroConverter converter = new AvroConverter();
         converter.configure(map, false);
         return converter;
+    }
+
+    private void addRecordSchema(String fields) {
+        registry.schemas.add(("{'type':'record','name':'R','fields':[" + fields + "]}").replace('\'', '"'));
     }
 
     private void assertSurvives(Schema schema, Object value) {
@@ -294,5 +300,28 @@ class AvroConverterTest {
         assertSurvives(Schema.BYTES_SCHEMA, new byte[0]);
         assertSurvives(Schema.BYTES_SCHEMA, new byte[200]);
         assertSurvives(Schema.OPTIONAL_BYTES_SCHEMA, new byte[] {9});
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "['null','int'] | [null] | [null]",
+                "{'type':'bytes','logicalType':'decimal','precision':3,'scale':1} | ['A'] | [6.5]",
+                "{'type':'record','name':'I','fields':[{'name':'i','type':'int'}]} | [{'i':1}] | null",
+                "['int','string'] | [1] | null",
+                "'int' | true | null"
+            })
+    void shouldReadRecordsWithAnyDefault(String items, String avroDefault, String connectDefault) {
+        String field = "{'name':'a','type':{'type':'array','items':" + items + "},'default':" + avroDefault + "}";
+        addRecordSchema(field);
+
+        SchemaAndValue record = converter().toConnectData("t", RecordHeader.prepend(1, new byte[] {0}));
+
+        assertEquals(List.of(), ((Struct) record.value()).get("a"));
+        assertEquals(
+                connectDefault,
+                String.valueOf(record.schema().field("a").schema().defaultValue()));
     }
 }
