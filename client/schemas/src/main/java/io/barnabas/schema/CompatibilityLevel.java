@@ -23,6 +23,11 @@ public enum CompatibilityLevel {
         this.transitive = transitive;
     }
 
+    /** Whether all older schemas count, and not only the last one. */
+    public boolean isTransitive() {
+        return transitive;
+    }
+
     /**
      * Why a new schema is not allowed.
      *

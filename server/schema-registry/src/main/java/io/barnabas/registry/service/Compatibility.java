@@ -65,8 +65,9 @@ final class Compatibility {
         if (level == CompatibilityLevel.NONE || previous.isEmpty()) {
             return List.of();
         }
+        List<SchemaVersion> compared = level.isTransitive() ? previous : List.of(previous.get(previous.size() - 1));
         List<ParsedSchema> schemas = new ArrayList<>();
-        for (SchemaVersion version : previous) {
+        for (SchemaVersion version : compared) {
             if (!version.content().type().equals(candidate.type().name())) {
                 return explained(List.of("Incompatible because of different schema type"), version, level);
             }
@@ -76,13 +77,13 @@ final class Compatibility {
         if (reasons.isEmpty()) {
             return reasons;
         }
-        int culprit = previous.size() - 1;
+        int culprit = compared.size() - 1;
         while (culprit > 0
                 && level.reasonsAgainst(candidate, List.of(schemas.get(culprit)))
                         .isEmpty()) {
             culprit--;
         }
-        return explained(reasons, previous.get(culprit), level);
+        return explained(reasons, compared.get(culprit), level);
     }
 
     private static List<String> explained(List<String> reasons, SchemaVersion old, CompatibilityLevel level) {

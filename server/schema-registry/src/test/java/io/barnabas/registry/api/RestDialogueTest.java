@@ -413,4 +413,25 @@ class RestDialogueTest {
                   200 {"id":2}
                 """);
     }
+
+    @Test
+    void shouldIgnoreTypesOfOlderVersionsUnlessTheLevelIsTransitive() throws Exception {
+        play(
+                """
+                PUT /config {"compatibility":"NONE"}
+                  200 {"compatibility":"NONE"}
+                POST /subjects/s/versions {"schemaType":"JSON","schema":"{}"}
+                  200 {"id":1}
+                POST /subjects/s/versions {USER1}
+                  200 {"id":2}
+                PUT /config {"compatibility":"BACKWARD_TRANSITIVE"}
+                  200 {"compatibility":"BACKWARD_TRANSITIVE"}
+                POST /compatibility/subjects/s/versions {USER2}
+                  200 {"is_compatible":false}
+                PUT /config {"compatibility":"BACKWARD"}
+                  200 {"compatibility":"BACKWARD"}
+                POST /subjects/s/versions {USER2}
+                  200 {"id":3}
+                """);
+    }
 }
