@@ -137,6 +137,12 @@ public final class Schemas {
             throw RegistryException.notPermitted("Overwrite new schema with id " + schema.id() + " is not permitted.");
         }
         int version = schema.version() > 0 ? schema.version() : nextVersion(state, subject);
+        SchemaVersion old = state.versions(subject).get(version);
+        // Records can also contain the id of a version that is only soft deleted.
+        if (old != null && old.id() != schema.id()) {
+            throw RegistryException.notPermitted("Version " + version + " of subject " + subject + " has the id "
+                    + old.id() + ". Delete it permanently, or import another version.");
+        }
         SchemaVersion imported = new SchemaVersion(subject, version, schema.id(), content, false, null);
         return new Store.Decision<>(List.of(Change.put(imported)), imported);
     }

@@ -434,4 +434,19 @@ class RestDialogueTest {
                   200 {"id":3}
                 """);
     }
+
+    @Test
+    void shouldNotImportOverAVersionWithAnotherId() throws Exception {
+        play(
+                """
+                PUT /mode {"mode":"IMPORT"}
+                  200 {"mode":"IMPORT"}
+                POST /subjects/s/versions {USER1,"id":5,"version":1}
+                  200 {"id":5}
+                POST /subjects/s/versions {USER2,"id":6,"version":1}
+                  422 {"error_code":42205,"message":"Version 1 of subject s has the id 5. Delete it permanently, or import another version."}
+                GET /schemas/ids/5
+                  200 {USER1}
+                """);
+    }
 }
