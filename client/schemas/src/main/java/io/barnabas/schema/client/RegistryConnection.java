@@ -40,13 +40,13 @@ final class RegistryConnection {
     }
 
     /**
-     * The registry's answer.
+     * The registry's answer. After a temporary error, the next address is asked.
      *
      * @param body what to post, or null to get
      * @throws SchemaRegistryException if the registry refuses the request or no address answers
      */
     JsonNode request(String path, JsonNode body) {
-        IOException failure = null;
+        SchemaRegistryException failure = null;
         int first = current;
         for (int i = 0; i < addresses.size(); i++) {
             int index = (first + i) % addresses.size();
@@ -55,14 +55,19 @@ final class RegistryConnection {
                 current = index;
                 return answer;
             } catch (IOException e) {
+                failure = new SchemaRegistryException(
+                        "The schema registry does not answer at " + addresses + ": " + e.getMessage()
+                                + ". Start it, or correct " + RegistrySettings.URL + ".",
+                        0,
+                        e);
+            } catch (SchemaRegistryException e) {
+                if (!e.isRetriable()) {
+                    throw e;
+                }
                 failure = e;
             }
         }
-        throw new SchemaRegistryException(
-                "The schema registry does not answer at " + addresses + ": " + failure.getMessage()
-                        + ". Start it, or correct " + RegistrySettings.URL + ".",
-                0,
-                failure);
+        throw failure;
     }
 
     private JsonNode request(RegistrySettings.Address address, String path, JsonNode body) throws IOException {

@@ -18,6 +18,8 @@ public final class SchemaRegistryException extends RuntimeException {
 
     /** Whether the same request may succeed later. */
     public boolean isRetriable() {
-        return errorCode == 0 || errorCode >= 50_000 || errorCode == 500 || errorCode == 503;
+        // A code is an HTTP status, or one with two more digits.
+        int status = errorCode >= 10_000 ? errorCode / 100 : errorCode;
+        return status == 0 || status == 408 || status == 429 || status >= 500;
     }
 }

@@ -145,6 +145,22 @@ class SchemaRegistryClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"500, {\"error_code\":50003}", "429, {\"error_code\":42901}", "502, <html>", "504, <html>"})
+    void shouldAskTheNextAddressAfterATemporaryError(int status, String body) throws IOException {
+        try (FakeRegistry healthy = new FakeRegistry()) {
+            registry.answer("GET /schemas/ids/1", status, body);
+            healthy.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
+
+            SchemaRegistryClient both =
+                    client("schema.registry.url", "http://" + registry.host() + ",http://" + healthy.host());
+
+            assertEquals("a", both.byId(1).text());
+            assertTrue(assertThrows(SchemaRegistryException.class, () -> client().byId(1))
+                    .isRetriable());
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
