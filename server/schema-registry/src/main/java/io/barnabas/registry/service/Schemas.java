@@ -40,7 +40,7 @@ public final class Schemas {
     }
 
     /**
-     * Checks a schema and brings it into its canonical form.
+     * Checks a schema and brings it into the form in which it is stored. For a new schema, this is the canonical form.
      *
      * @throws RegistryException if it is not valid
      */
@@ -55,11 +55,39 @@ public final class Schemas {
         }
         Content sent = new Content(
                 schema.type(), schema.text(), texts.numbered(subject, schema.references()), schema.contract());
-        if (store.read(state -> state.idOf(subject, sent)) != null) {
+        if (find(subject, sent, false).isPresent()) {
             // Most requests are about registered schemas. They need no parsing.
             return sent;
         }
-        return sent.withText(texts.parse(subject, sent).canonicalText());
+        Content canonical = canonical(subject, sent);
+        if (find(subject, canonical, false).isPresent()) {
+            return canonical;
+        }
+        return inOtherLayout(subject, canonical)
+                .orElseGet(() -> store.read(state -> state.idOf(subject, sent)) == null ? canonical : sent);
+    }
+
+    private Content canonical(Subject subject, Content content) {
+        return content.withText(texts.parse(subject, content).canonicalText());
+    }
+
+    /** The same schema as a registry of another kind has stored it in the subject. */
+    private Optional<Content> inOtherLayout(Subject subject, Content canonical) {
+        List<SchemaVersion> newestFirst = store.read(
+                state -> List.copyOf(state.versions(subject).descendingMap().values()));
+        return newestFirst.stream()
+                .map(SchemaVersion::content)
+                .filter(stored -> hasCanonicalForm(subject, stored, canonical))
+                .findFirst();
+    }
+
+    private boolean hasCanonicalForm(Subject subject, Content stored, Content canonical) {
+        try {
+            return canonical(subject, stored).equals(canonical);
+        } catch (RegistryException e) {
+            // Another registry may have accepted a schema that this one cannot parse.
+            return false;
+        }
     }
 
     /**

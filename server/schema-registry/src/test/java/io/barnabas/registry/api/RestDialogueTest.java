@@ -10,7 +10,11 @@ import io.barnabas.http.Response;
 import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.election.Identity;
 import io.barnabas.registry.election.Leader;
+import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.SchemaVersion;
+import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.service.Settings;
+import io.barnabas.registry.storage.Change;
 import io.barnabas.registry.storage.MemoryTopic;
 import io.barnabas.registry.storage.Store;
 import io.barnabas.schema.CompatibilityLevel;
@@ -447,6 +451,23 @@ class RestDialogueTest {
                   422 {"error_code":42205,"message":"Version 1 of subject s has the id 5. Delete it permanently, or import another version."}
                 GET /schemas/ids/5
                   200 {USER1}
+                """);
+    }
+
+    @Test
+    void shouldFindSchemasThatAnotherRegistryHasFormatted() throws Exception {
+        Content content = new Content("PROTOBUF", "message M {\n}\n", List.of(), null);
+        SchemaVersion version = new SchemaVersion(Subject.parse("p"), 1, 7, content, false, null);
+        store.write(() -> new Store.Decision<>(List.of(Change.put(version)), null));
+
+        play(
+                """
+                POST /subjects/p {"schemaType":"PROTOBUF","schema":"message M{}"}
+                  200 {"subject":"p","version":1,"id":7,"schemaType":"PROTOBUF","schema":"message M {\\n}\\n"}
+                POST /subjects/p/versions {"schemaType":"PROTOBUF","schema":"message M{}"}
+                  200 {"id":7}
+                GET /subjects/p/versions
+                  200 [1]
                 """);
     }
 }
