@@ -12,6 +12,7 @@ import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.AvroJson;
+import io.barnabas.schema.serde.AvroSubjects;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SubjectNames;
 import java.io.IOException;
@@ -82,18 +83,16 @@ final class AvroMessageReader implements MessageReader {
         }
         AvroSchema schema = AvroSchema.parse(text);
         SubjectNames names = SubjectNames.named(settings.get(part + ".subject.name.strategy"));
-        boolean registers =
-                !settings.getOrDefault("auto.register", "true").trim().equalsIgnoreCase("false");
+        AvroSubjects subjects = new AvroSubjects(registry, settings);
+        Map<String, AvroSubjects.Target> targets = new HashMap<>();
         return (topic, line) -> {
             byte[] value = AvroJson.fromJson(schema.schema(), new String(line, StandardCharsets.UTF_8));
             if (id != null) {
                 return AvroFraming.wrap(Integer.parseInt(id.trim()), schema.schema(), value);
             }
             String subject = names.subject(topic, part.equals("key"), schema.schema());
-            return AvroFraming.wrap(
-                    registers ? registry.register(subject, text) : registry.find(subject, text),
-                    schema.schema(),
-                    value);
+            return targets.computeIfAbsent(subject, name -> subjects.target(name, text, schema.schema()))
+                    .wrap(value);
         };
     }
 

@@ -141,4 +141,22 @@ class AvroMessagesTest {
                 new byte[] {0, 0, 0, 0, 7, 'a'},
                 reader("\"a\"", "value.schema=\"bytes\"").read().value());
     }
+
+    @Test
+    void shouldOnlyLookUpTheSchemaIfRegistrationIsOff() throws IOException {
+        reader("\"a\"", "value.schema=\"string\"", "auto.register.schemas=false")
+                .read();
+
+        assertEquals(List.of("/subjects/t-value"), requests);
+    }
+
+    @Test
+    void shouldAskForTheLatestVersionOnce() throws IOException {
+        MessageReader reader =
+                reader("\"a\"\n\"b\"", "value.schema=\"string\"", "auto.register=false", "use.latest.version=true");
+        reader.read();
+
+        assertArrayEquals(new byte[] {0, 0, 0, 0, 7, 2, 'b'}, reader.read().value());
+        assertEquals(List.of("/subjects/t-value/versions/latest"), requests);
+    }
 }

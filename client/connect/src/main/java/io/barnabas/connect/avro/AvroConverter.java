@@ -8,6 +8,7 @@ import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroFraming;
+import io.barnabas.schema.serde.AvroSubjects;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordHeader;
 import io.barnabas.schema.serde.SubjectNames;
@@ -37,28 +38,28 @@ public final class AvroConverter implements Converter {
     private final BoundedCache<TopicSchema, WriterSchema> writers = new BoundedCache<>(CACHED_SCHEMAS);
     private final BoundedCache<Integer, ReaderSchema> readers = new BoundedCache<>(CACHED_SCHEMAS);
     private SchemaRegistryClient registry;
+    private AvroSubjects subjects;
     private SubjectNames subjectNames;
     private boolean isKey;
-    private boolean registers;
     private boolean hasMetadata;
     private boolean correctsNames;
 
     private record TopicSchema(String topic, Schema schema) {}
 
-    private record WriterSchema(int id, org.apache.avro.Schema schema) {}
+    private record WriterSchema(AvroSubjects.Target target, org.apache.avro.Schema schema) {}
 
     private record ReaderSchema(org.apache.avro.Schema avro, Schema schema) {}
 
     @Override
     public void configure(Map<String, ?> settings, boolean isKey) {
         this.isKey = isKey;
-        registers = isTrue(settings, "auto.register.schemas", true);
         hasMetadata = isTrue(settings, "connect.meta.data", true);
         correctsNames = isTrue(settings, "scrub.invalid.names", false);
         Object strategy = settings.get((isKey ? "key" : "value") + ".subject.name.strategy");
         try {
             subjectNames = SubjectNames.named(strategy == null ? null : strategy.toString());
             registry = new SchemaRegistryClient(settings);
+            subjects = new AvroSubjects(registry, settings);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());
         }
@@ -82,10 +83,10 @@ public final class AvroConverter implements Converter {
             BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
             new AvroWriter(encoder).write(known, writer.schema(), value);
             encoder.flush();
-            return AvroFraming.wrap(writer.id(), writer.schema(), bytes.toByteArray());
+            return writer.target().wrap(bytes.toByteArray());
         } catch (SchemaRegistryException e) {
             throw failure("The schema of a record for topic " + topic + " cannot be registered", e);
-        } catch (ClassCastException e) {
+        } catch (ClassCastException | RecordFormatException e) {
             throw new DataException("A record for topic " + topic + " does not fit its schema: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException("Memory can be written", e);
@@ -108,8 +109,7 @@ public final class AvroConverter implements Converter {
             org.apache.avro.Schema avro = AvroSchemas.convert(schema, hasMetadata, correctsNames);
             String subject = subjectNames.subject(topic, isKey, avro);
             SchemaText text = SchemaText.of(SchemaType.AVRO, avro.toString());
-            writer =
-                    new WriterSchema(registers ? registry.register(subject, text) : registry.find(subject, text), avro);
+            writer = new WriterSchema(subjects.target(subject, text, avro), avro);
             writers.put(key, writer);
         }
         return writer;

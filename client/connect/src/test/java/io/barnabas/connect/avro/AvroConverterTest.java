@@ -302,6 +302,33 @@ class AvroConverterTest {
         assertSurvives(Schema.OPTIONAL_BYTES_SCHEMA, new byte[] {9});
     }
 
+    @Test
+    void shouldConvertValuesToTheLatestVersion() {
+        addRecordSchema("{'name':'added','type':'int','default':3},{'name':'a','type':'long'}");
+        Schema schema =
+                SchemaBuilder.struct().name("R").field("a", Schema.INT32_SCHEMA).build();
+        AvroConverter converter = converter("auto.register.schemas", "false", "use.latest.version", "true");
+
+        byte[] data = converter.fromConnectData("t", schema, new Struct(schema).put("a", 1));
+
+        assertArrayEquals(new byte[] {0, 0, 0, 0, 1, 6, 2}, data);
+    }
+
+    @Test
+    void shouldUseAnIncompatibleLatestVersionOnlyOnRequest() {
+        addRecordSchema("{'name':'a','type':'int'}");
+        Schema schema =
+                SchemaBuilder.struct().field("a", Schema.OPTIONAL_INT32_SCHEMA).build();
+        Struct value = new Struct(schema).put("a", 1);
+        AvroConverter strict = converter("auto.register.schemas", "false", "use.latest.version", "true");
+        AvroConverter lenient = converter(
+                "auto.register.schemas", "false", "use.latest.version", "true", "latest.compatibility.strict", "false");
+
+        assertThrows(DataException.class, () -> strict.fromConnectData("t", schema, value));
+        assertArrayEquals(new byte[] {0, 0, 0, 0, 1, 2}, lenient.fromConnectData("t", schema, value));
+        assertThrows(DataException.class, () -> lenient.fromConnectData("t", schema, new Struct(schema)));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -25,6 +25,7 @@ final class MemoryRegistry implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/schemas/ids/", this::find);
         server.createContext("/subjects/", this::register);
+        server.createContext("/subjects/t-value/versions/latest", this::latest);
         server.start();
     }
 
@@ -40,6 +41,10 @@ final class MemoryRegistry implements AutoCloseable {
         } else {
             answer(exchange, 200, Map.of("schema", schemas.get(id - 1)));
         }
+    }
+
+    private void latest(HttpExchange exchange) throws IOException {
+        answer(exchange, 200, Map.of("id", schemas.size(), "schema", schemas.get(schemas.size() - 1)));
     }
 
     private void register(HttpExchange exchange) throws IOException {
