@@ -1,0 +1,68 @@
+package io.barnabas.registry.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.barnabas.common.security.jaas.JaasConfig;
+import io.barnabas.registry.config.RegistryConfig;
+import io.barnabas.schema.client.SchemaRegistryClient;
+import io.barnabas.schema.client.SchemaRegistryException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestApiTest {
+    private static final String STORE_PASSWORD = "secret";
+
+    @BeforeEach
+    void setUp(@TempDir Path dir) throws IOException {
+        Path users = Files.writeString(dir.resolve("users"), "ann: secret, admin\nbob: secret, guest\n");
+        String section = "Registry { org.eclipse.jetty.jaas.spi.PropertyFileLoginModule required file=\"%s\"; };";
+        Path jaas = Files.writeString(dir.resolve("jaas.conf"), section.formatted(users));
+        System.setProperty(JaasConfig.FILE_PROPERTY, jaas.toString());
+    }
+
+    @AfterEach
+    void tearDown() {
+        System.clearProperty(JaasConfig.FILE_PROPERTY);
+    }
+
+    @Test
+    void shouldAdmitOnlyUsersWithPasswordAndRoleOverHttps() throws Exception {
+        // Given a registry without routes, which answers each admitted request with 404
+        RegistryConfig config = new RegistryConfig(Map.of(
+                "listeners", "https://127.0.0.1:0",
+                "ssl.keystore.location", keyStore(),
+                "ssl.keystore.password", STORE_PASSWORD,
+                "authentication.method", "BASIC",
+                "authentication.realm", "Registry",
+                "authentication.roles", "admin"));
+        try (RestApi api = new RestApi(config)) {
+            // When
+            String host = "localhost:" + api.bind(config.listeners().get(0)).port();
+
+            // Then
+            assertEquals(404, errorCode("https://ann:secret@" + host));
+            assertEquals(401, errorCode("https://ann:wrong@" + host));
+            assertEquals(401, errorCode("https://bob:secret@" + host));
+            assertEquals(401, errorCode("https://" + host));
+        }
+    }
+
+    private static String keyStore() throws Exception {
+        return Path.of(RestApiTest.class.getResource("localhost.p12").toURI()).toString();
+    }
+
+    private static int errorCode(String url) throws Exception {
+        SchemaRegistryClient client = new SchemaRegistryClient(Map.of(
+                "schema.registry.url", url,
+                "schema.registry.ssl.truststore.location", keyStore(),
+                "schema.registry.ssl.truststore.password", STORE_PASSWORD));
+        return assertThrows(SchemaRegistryException.class, () -> client.byId(1)).errorCode();
+    }
+}
