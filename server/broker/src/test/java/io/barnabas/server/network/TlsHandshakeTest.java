@@ -41,8 +41,7 @@ class TlsHandshakeTest {
     /** With TLS 1.3, the method of a second handshake asks for new keys. */
     @Test
     void shouldLimitRequestsForNewKeys() throws IOException {
-        // BoringSSL accepts fewer in a row than the broker does.
-        assertFalse(isClosedAfterHandshakes("TLSv1.3", ClientSslHandler.MAX_EMPTY_RECORDS / 4));
+        assertFalse(isClosedAfterHandshakes("TLSv1.3", ClientSslHandler.MAX_EMPTY_RECORDS / 2));
         assertTrue(isClosedAfterHandshakes("TLSv1.3", ClientSslHandler.MAX_EMPTY_RECORDS + 1));
     }
 
