@@ -46,7 +46,7 @@ public final class RestApi implements AutoCloseable {
         return config.listeners().stream().allMatch(Listener::isLocal) ? new HostNames(config.ownNames()) : null;
     }
 
-    /** Adds the routes. Call before {@link #bind}. */
+    /** Adds the routes. The ports are open before, because the election needs their numbers. */
     public void serve(Store store, Election election, String clusterId) {
         LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls == null ? null : tls.socketFactory());
         addRoutes(
@@ -56,6 +56,7 @@ public final class RestApi implements AutoCloseable {
                 new Settings(store, config.compatibilityLevel(), config.modesCanChange()),
                 config.compatibilityLevel());
         new MetadataRoutes(clusterId, config.groupId()).addTo(router);
+        router.complete();
     }
 
     static void addRoutes(

@@ -39,10 +39,16 @@ final class Router {
     }
 
     private final List<Route> routes = new ArrayList<>();
+    private volatile boolean isComplete;
 
     /** @param path with an asterisk for each argument. The first route that fits is taken. */
     void add(String method, String path, Handler handler) {
         routes.add(new Route(method, segments(path), handler));
+    }
+
+    /** All routes are added. Until now, requests got an error that clients retry. */
+    void complete() {
+        isComplete = true;
     }
 
     private static List<String> segments(String path) {
@@ -54,6 +60,9 @@ final class Router {
 
     /** @throws RegistryException if there is no such route */
     Answer handle(Request request) {
+        if (!isComplete) {
+            throw new RegistryException(503, "The schema registry is starting. Try again in a second.");
+        }
         int query = request.uri().indexOf('?');
         List<String> segments =
                 segments(query < 0 ? request.uri() : request.uri().substring(0, query));

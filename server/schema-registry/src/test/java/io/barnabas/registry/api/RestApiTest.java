@@ -34,7 +34,7 @@ class RestApiTest {
 
     @Test
     void shouldAdmitOnlyUsersWithPasswordAndRoleOverHttps() throws Exception {
-        // Given a registry without routes, which answers each admitted request with 404
+        // Given a registry that is still starting, so that it answers each admitted request with 503
         RegistryConfig config = new RegistryConfig(Map.of(
                 "listeners", "https://127.0.0.1:0",
                 "ssl.keystore.location", keyStore(),
@@ -47,7 +47,7 @@ class RestApiTest {
             String host = "localhost:" + api.bind(config.listeners().get(0)).port();
 
             // Then
-            assertEquals(404, errorCode("https://ann:secret@" + host));
+            assertEquals(503, errorCode("https://ann:secret@" + host));
             assertEquals(401, errorCode("https://ann:wrong@" + host));
             assertEquals(401, errorCode("https://bob:secret@" + host));
             assertEquals(401, errorCode("https://" + host));

@@ -49,6 +49,7 @@ class RestDialogueTest {
                 new LeaderGate(timeoutMs -> Optional.of(self), store, null),
                 new Settings(store, CompatibilityLevel.BACKWARD, true),
                 CompatibilityLevel.BACKWARD);
+        router.complete();
         return new RegistrySite(router, new WebPages("", "", new HostNames(List.of())), null);
     }
 
