@@ -108,6 +108,22 @@ class StackIT {
     }
 
     @Test
+    void shouldStopServicesBeforeItDeletesAFolderBehindALink() throws IOException {
+        // Given
+        Path link = Files.createSymbolicLink(work.resolve("link"), Files.createDirectories(stack.data));
+        Map<String, String> byLink = Map.of("BARNABAS_DIR", link + "/");
+        stack.run(byLink, "start", "zookeeper");
+        ProcessHandle zooKeeper = ProcessHandle.of(stack.pid("zookeeper")).orElseThrow();
+
+        // When
+        RunningProcess destroyed = stack.run(byLink, "destroy", "--yes");
+        zooKeeper.destroyForcibly();
+
+        // Then
+        assertTrue(destroyed.said("Stopping zookeeper"), destroyed::transcript);
+    }
+
+    @Test
     void shouldNameTheSettingOfATakenPort() throws IOException {
         try (ServerSocket taken = new ServerSocket(stack.kafkaPort, 1, InetAddress.getByName("localhost"))) {
             RunningProcess started = stack.run("start", "kafka");
