@@ -59,10 +59,10 @@ final class LocalStack implements AutoCloseable {
         set("connect-distributed.properties", "listeners=http://127.0.0.1:" + Ports.free());
     }
 
-    /** Adds lines to a file in config/. */
+    /** Adds lines to a file in config/. As with some editors, the last one has no line break. */
     private void set(String file, String... lines) {
         try {
-            Files.write(home.resolve("config").resolve(file), List.of(lines), StandardOpenOption.APPEND);
+            Files.writeString(home.resolve("config").resolve(file), String.join("\n", lines), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
