@@ -9,6 +9,9 @@ find "$lock" -maxdepth 0 -mmin +60 -exec rmdir {} \; 2>/dev/null
 mkdir "$lock" 2>/dev/null || exit 0
 trap 'rm -f "$archive.$$"; rmdir "$lock" 2>/dev/null' EXIT
 
+# A server is starting, and often others after it. They need the processors first.
+case $role in tool | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
+
 # The same class path as at run time; it is checked when the archive is mapped. Only the G1 collector can write heap
 # objects (strings, constant pools, the module graph) into an archive; the serial collector loads them from JDK 17 on.
 class_path=

@@ -104,9 +104,13 @@ if [ "${java_major:-0}" -lt 17 ] 2>/dev/null; then
 fi
 
 if $cds_only; then
+  export BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0
+  makers=()
   for role in zookeeper broker registry tool; do
-    BARNABAS_CDS_NICE=0 "$bin_dir/cds-archive.sh" $role "$java" "$libs/cds/$role-$java_version$java_build.jsa" "$libs" || exit 1
+    "$bin_dir/cds-archive.sh" $role "$java" "$libs/cds/$role-$java_version$java_build.jsa" "$libs" &
+    makers+=($!)
   done
+  for maker in "${makers[@]}"; do wait "$maker" || exit 1; done
   exit 0
 fi
 
