@@ -45,15 +45,16 @@ public final class SchemaTopic {
      * @throws ApiException if the brokers refuse a request or do not answer
      */
     public String prepare() {
-        ClusterDescription cluster = get(admin.describeCluster());
-        for (int i = 0; !isPrepared(cluster.nodes().size()); i++) {
-            if (i == MAX_ATTEMPTS) {
-                throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
-                        "The topic " + name + " exists, but the brokers do not know it");
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            ClusterDescription cluster = get(admin.describeCluster());
+            // A broker that has just started names no brokers until it has heard from the controller.
+            if (!cluster.nodes().isEmpty() && isPrepared(cluster.nodes().size())) {
+                return cluster.clusterId();
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
         }
-        return cluster.clusterId();
+        throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                "The brokers have no metadata for the topic " + name + ". Check that the cluster has a controller.");
     }
 
     /** Returns false if another registry creates the topic at this moment. */
