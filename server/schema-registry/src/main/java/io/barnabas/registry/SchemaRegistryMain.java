@@ -1,6 +1,8 @@
 package io.barnabas.registry;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.registry.config.RegistryConfig;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,7 @@ public final class SchemaRegistryMain {
             System.err.println("USAGE: schema-registry-start.sh [-daemon] schema-registry.properties");
             System.exit(1);
         }
+        loadLibrariesInBackground();
         try {
             SchemaRegistry registry = new SchemaRegistry(new RegistryConfig(read(Path.of(args[0]))));
             Runtime.getRuntime().addShutdownHook(new Thread(registry::close, "registry-shutdown"));
@@ -41,6 +45,14 @@ public final class SchemaRegistryMain {
         } catch (RuntimeException | Error e) {
             exit("unexpected error", e);
         }
+    }
+
+    /** Jackson and Netty take a third of a start without a class-data archive. Meanwhile, the topic is prepared. */
+    private static void loadLibrariesInBackground() {
+        CompletableFuture.runAsync(() -> {
+            new ObjectMapper().createObjectNode();
+            NetworkTransport.best();
+        });
     }
 
     private static Map<String, String> read(Path file) {
