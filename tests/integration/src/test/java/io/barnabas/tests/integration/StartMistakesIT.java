@@ -161,12 +161,14 @@ class StartMistakesIT {
         "num.partitions=0,num.partitions,0,at least 1",
         "listeners=PLAINTEXT://127.0.0.1:99999,listeners,99999,listeners",
         "compression.type=brotli,compression.type,brotli,producer",
-        "log.retention.ms=-2,log.retention.ms,-2,-1",
+        "log.retention.ms=0,log.retention.ms,0,-1",
         "zookeeper.connect=,zookeeper.connect,zookeeper.connect,zookeeper.connect",
     })
     void shouldNameKeyValueAndRangeOfABadSetting(String override, String key, String value, String range) {
         try (LocalCluster cluster = new LocalCluster(work)) {
-            assertRefused(cluster.launchBroker(override), key, value, range);
+            RunningProcess broker = cluster.launchBroker(override);
+            assertRefused(broker, key, value, range);
+            assertFalse(broker.said("Waiting for ZooKeeper"), broker::transcript);
         }
     }
 
