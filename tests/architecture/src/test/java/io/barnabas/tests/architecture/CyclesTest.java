@@ -3,8 +3,6 @@ package io.barnabas.tests.architecture;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,9 +34,7 @@ class CyclesTest {
     /** The files on which each file depends, by the name of their top-level class. */
     private static Map<String, Set<String>> dependencies() {
         Map<String, Set<String>> dependencies = new TreeMap<>();
-        for (JavaClass each : new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.barnabas", "kafka")) {
+        for (JavaClass each : ProductClasses.ALL) {
             if (each.getPackageName().startsWith("io.barnabas.common.message")) {
                 continue;
             }

@@ -4,9 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Package edges of {@code docs/architecture.md}, read off the compiled classes. */
@@ -23,14 +20,7 @@ class LayersTest {
         "io.barnabas.storage.compaction..",
     };
 
-    private static JavaClasses product;
-
-    @BeforeAll
-    static void importProduct() {
-        product = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.barnabas", "kafka");
-    }
+    private final JavaClasses product = ProductClasses.ALL;
 
     @Test
     void shouldKeepZooKeeperInOnePackage() {

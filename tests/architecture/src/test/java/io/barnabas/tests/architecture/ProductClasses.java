@@ -1,0 +1,14 @@
+package io.barnabas.tests.architecture;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+
+/** The compiled classes of the product. Reading them takes seconds, so all tests share them. */
+final class ProductClasses {
+    static final JavaClasses ALL = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("io.barnabas", "kafka");
+
+    private ProductClasses() {}
+}
