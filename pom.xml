@@ -31,6 +31,10 @@
     <!-- A fixed time stamp makes two builds of one commit byte for byte the same. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- Each further JVM loads and compiles the same code again. Only modules for which all others wait have two. -->
+    <tests.forks>1</tests.forks>
+    <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
+    <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
 
     <!-- The Apache Kafka release that is the contract: message specs at build time, peer in tests. -->
     <kafka.version>3.9.2</kafka.version>
@@ -376,7 +380,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <forkCount>2</forkCount>
+            <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
@@ -386,6 +390,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <environmentVariables>
+              <KAFKA_OPTS>${tests.server.options}</KAFKA_OPTS>
+            </environmentVariables>
+          </configuration>
           <executions>
             <execution>
               <goals>

@@ -71,7 +71,7 @@ show_progress() {
 rm -rf "$root/components/.$name."[0-9]* # of an installation that was killed
 say "Installing $name in $libs (once)"
 mkdir "$new" || die "$root/components cannot be written."
-mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
   -DincludeScope=runtime "-DoutputDirectory=$new" < /dev/null 2>&1 | show_progress > "$new.log"
 if [ "${PIPESTATUS[0]}" -ne 0 ]; then
   sed -n 's/^\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5 >&2

@@ -14,6 +14,10 @@
   <packaging>jar</packaging>
   <name>Barnabas :: Coordination</name>
 
+  <properties>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.barnabas</groupId>

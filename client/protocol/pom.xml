@@ -15,6 +15,7 @@
   <name>Barnabas :: Client :: Protocol</name>
 
   <properties>
+    <tests.forks>2</tests.forks>
     <message.specs>${project.build.directory}/message-specs</message.specs>
     <message.sources>${project.build.directory}/generated-sources/messages</message.sources>
   </properties>

@@ -152,8 +152,6 @@
         <configuration>
           <!-- These tests also wait, so three at a time are faster even on two cores. -->
           <forkCount>3</forkCount>
-          <!-- Most of their CPU time is that of young JVMs: the optimizing compiler costs more than it saves. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <!-- Each fork has ports of its own: see Ports. -->
             <fork>${surefire.forkNumber}</fork>
@@ -171,6 +169,7 @@
       <id>soak</id>
       <properties>
         <tests.only>soak</tests.only>
+        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
         <tests.without />
       </properties>
     </profile>
@@ -190,6 +189,7 @@
       <id>rolls</id>
       <properties>
         <tests.only>rolls</tests.only>
+        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
         <tests.without />
       </properties>
       <dependencies>

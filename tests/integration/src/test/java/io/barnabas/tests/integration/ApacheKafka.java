@@ -26,11 +26,9 @@ public final class ApacheKafka {
         Path module = release.equals(RELEASE) ? HOME : HOME.resolve(release);
         Path log4j = log4j(work, name);
         List<String> command = new ArrayList<>(prefix);
+        command.addAll(Installation.QUICK_JAVA);
         command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dlog4j.configuration=file:" + log4j,
                 "-cp",
                 module.resolve("target/libs") + "/*",

@@ -13,6 +13,14 @@ import java.util.Map;
 /** The checkout as a user has it: its scripts, its shipped configuration, and a folder for what they leave behind. */
 public final class Installation {
     public static final Path HOME = home();
+    /** Starts a program of others that lives for seconds. Optimizing and verifying its code would take half of its CPU time. */
+    public static final List<String> QUICK_JAVA = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
+
     private static final Duration TOOL_LIMIT = Duration.ofSeconds(60);
 
     private Installation() {}

@@ -4,6 +4,7 @@ import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -24,11 +25,9 @@ final class Application implements AutoCloseable {
     Application(Path work, String release, String id, int instance, String bootstrap) {
         this.work = work;
         this.id = id + "-" + instance;
-        this.command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        this.command = new ArrayList<>(Installation.QUICK_JAVA);
+        command.addAll(List.of(
                 "-Xmx192m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
@@ -37,7 +36,7 @@ final class Application implements AutoCloseable {
                 StreamsProgram.class.getName(),
                 bootstrap,
                 id,
-                work.resolve("state-" + this.id).toString());
+                work.resolve("state-" + this.id).toString()));
     }
 
     Application start() {
