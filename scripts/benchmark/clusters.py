@@ -152,6 +152,10 @@ class ClusterBench:
         self.bench.note("replicated: latency, 2000 records/s")
         self.rounds(lambda cluster, _: renamed(
             loads.latency(cluster, self.loader(), "replicated", "all", 1024, rate=2000, seconds=8)), rounds)
+        self.bench.note("replicated: warm producer")
+        with loads.WarmProducer(self.loader()) as producer:
+            self.rounds(lambda cluster, _: renamed(producer.produce(cluster, "replicated", 1024, 400_000)), rounds,
+                        producer.WARM_UP_ROUNDS)
 
     def loader(self):
         return self.clusters[1].members[1]

@@ -7,7 +7,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from servers import answers, wait_for
+from servers import Process, wait_for
 
 GB = 1e9
 HERE = Path(__file__).resolve().parent
@@ -51,6 +51,11 @@ def partitions_1000(product, topic):
             "create 1,000 partitions, broker CPU s": product.broker.cpu_seconds() - before}
 
 
+def producer_settings(product, acks):
+    return [f"bootstrap.servers={product.bootstrap}", f"acks={acks}", "linger.ms=20", "batch.size=16384",
+            *settings_of(product)]
+
+
 def produce(product, loader, topic, acks, size, records):
     """Apache's ProducerPerformance, full 16 KiB batches; for both products the same jars and flags."""
     # What the round before left in the page cache must not be written out at this one's expense.
@@ -58,8 +63,7 @@ def produce(product, loader, topic, acks, size, records):
     before = product.broker.cpu_seconds()
     _, out = timed([*loader.tool("org.apache.kafka.tools.ProducerPerformance", "-Xmx512M"), "--topic", topic,
                     "--num-records", str(records), "--record-size", str(size), "--throughput", "-1",
-                    "--producer-props", f"bootstrap.servers={product.bootstrap}", f"acks={acks}",
-                    "linger.ms=20", "batch.size=16384", *settings_of(product)])
+                    "--producer-props", *producer_settings(product, acks)])
     cpu = product.broker.cpu_seconds() - before
     last = out.strip().splitlines()[-1]
     per_second = float(re.search(r"([\d.]+) records/sec", last).group(1))
@@ -69,11 +73,39 @@ def produce(product, loader, topic, acks, size, records):
             f"{label}, records per second": per_second}
 
 
+class WarmProducer:
+    """The load of produce() from one JVM for all rounds and both products. WarmProducer.java says why."""
+
+    WARM_UP_ROUNDS = 2
+
+    def __init__(self, loader):
+        self.process = Process(source_command(loader, "WarmProducer.java"), loader.work / "warm-producer.log", dialog=True)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.process.stop()
+
+    def produce(self, product, topic, size, records):
+        os.sync()
+        before = product.broker.cpu_seconds()
+        micros = int(self.process.ask("\t".join([topic, str(size), str(records), *producer_settings(product, "all")])))
+        cpu = product.broker.cpu_seconds() - before
+        label = f"warm producer, acks=all {size} B"
+        return {f"{label}, broker CPU s per GB": cpu / (records * size / GB),
+                f"{label}, records per second": records / (micros / 1e6)}
+
+
+def source_command(loader, name):
+    return ["java", "-Xmx512M", f"-Dlog4j.configuration=file:{loader.work}/tools-log4j.properties", "-cp",
+            loader.class_path, str(HERE / name)]
+
+
 def source(product, loader, name, *arguments):
     """Runs a load of ours on Apache's clients; returns the numbers it prints and the broker's CPU seconds meanwhile."""
     before = product.broker.cpu_seconds()
-    _, out = timed(["java", "-Xmx512M", f"-Dlog4j.configuration=file:{loader.work}/tools-log4j.properties", "-cp",
-                    loader.class_path, str(HERE / name), product.bootstrap, *map(str, arguments)])
+    _, out = timed([*source_command(loader, name), product.bootstrap, *map(str, arguments)])
     return [int(x) for x in out.split()], product.broker.cpu_seconds() - before
 
 

@@ -1,6 +1,7 @@
 """The two products under test: how each is started with its shipped settings, watched and stopped."""
 
 import os
+import select
 import shutil
 import signal
 import socket
@@ -63,12 +64,21 @@ class Process:
     def running(cls):
         return [process for process in cls.started_processes if process.popen.returncode is None]
 
-    def __init__(self, command, log, env=None):
+    def __init__(self, command, log, env=None, dialog=False):
+        """With dialog, the process answers ask(), and only its errors go to the log."""
         self.log = open(log, "ab")
         self.started = time.monotonic()
-        self.popen = subprocess.Popen(command, stdout=self.log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL,
+        self.popen = subprocess.Popen(command, stdout=subprocess.PIPE if dialog else self.log, stderr=self.log,
+                                      stdin=subprocess.PIPE if dialog else subprocess.DEVNULL, text=True,
                                       env={**os.environ, **(env or {})})
         Process.started_processes.append(self)
+
+    def ask(self, line, seconds=300):
+        print(line, file=self.popen.stdin, flush=True)
+        answer = select.select([self.popen.stdout], [], [], seconds)[0] and self.popen.stdout.readline()
+        if not answer:
+            raise RuntimeError(f"no answer to '{line}': {Path(self.log.name).read_text()[-400:]}")
+        return answer
 
     def poll(self):
         return self.popen.poll()

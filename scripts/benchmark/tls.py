@@ -54,6 +54,7 @@ def run(bench, work, zookeeper):
     bench.note(f"TLS: produce and consume 1024 B, {records} records a round")
     bench.rounds(lambda listener, _: labelled(loads.produce(listener, bench.loader, "tls", "all", 1024, records)), warm_up=2)
     bench.rounds(lambda listener, _: labelled(loads.consume(listener, bench.loader, "tls", 1024, records)))
+    bench.warm_produce("tls", labelled)
     bench.products = plain
 
 
