@@ -18,6 +18,8 @@ class ApacheInteropIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final int ROUND = 200;
+    /** For the brokers that are killed: the next one waits until their session has ended. */
+    private static final String SHORT_SESSION = "zookeeper.session.timeout.ms=6000";
 
     @TempDir
     Path work;
@@ -40,12 +42,12 @@ class ApacheInteropIT {
             writeWithEveryCodec(cluster);
             cluster.broker().terminate();
 
-            try (RunningProcess apache = ApacheKafka.startBroker(work, properties)) {
+            try (RunningProcess apache = ApacheKafka.startBroker(work, properties, SHORT_SESSION)) {
                 Events.assertHolds(cluster.bootstrap(), "orders", written);
                 writeWithEveryCodec(cluster);
                 apache.killHard();
             }
-            cluster.startBroker();
+            cluster.startBroker(SHORT_SESSION);
             Events.assertHolds(cluster.bootstrap(), "orders", written);
             writeWithEveryCodec(cluster);
             cluster.broker().killHard();

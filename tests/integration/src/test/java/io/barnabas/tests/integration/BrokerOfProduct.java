@@ -75,6 +75,10 @@ public final class BrokerOfProduct implements AutoCloseable {
     /** Ends the broker at once. */
     public void killBroker() {
         broker.killHard();
+        if (product == Product.BARNABAS) {
+            // It takes over its old registration at the next start.
+            return;
+        }
         Await.until("the killed broker's session ends", LIMIT, () -> {
             RunningProcess shell = Installation.run(
                     cluster.work, "zookeeper-shell.sh", "127.0.0.1:" + cluster.zooKeeperPort, "ls", "/brokers/ids");

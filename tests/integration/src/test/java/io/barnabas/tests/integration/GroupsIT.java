@@ -34,6 +34,7 @@ class GroupsIT {
     private static final int PARTITIONS = 6;
     private static final String[] SETTINGS = {
         "offsets.topic.replication.factor=1",
+        "offsets.topic.num.partitions=4",
         "group.initial.rebalance.delay.ms=100",
         "group.min.session.timeout.ms=500",
         "offsets.retention.check.interval.ms=200"

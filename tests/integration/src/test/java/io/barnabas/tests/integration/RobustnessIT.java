@@ -34,7 +34,8 @@ class RobustnessIT {
 
     @BeforeEach
     void start() {
-        cluster = LocalCluster.started(work);
+        // A connection that finds the default backlog of 50 full waits a second for its next attempt.
+        cluster = LocalCluster.started(work, "socket.listen.backlog.size=2000");
         StartStopIT.createTopicWithEvents(cluster, "orders", 10);
     }
 
