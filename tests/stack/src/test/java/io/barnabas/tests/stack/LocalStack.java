@@ -62,7 +62,8 @@ final class LocalStack implements AutoCloseable {
     /** Adds lines to a file in config/. As with some editors, the last one has no line break. */
     private void set(String file, String... lines) {
         try {
-            Files.writeString(home.resolve("config").resolve(file), String.join("\n", lines), StandardOpenOption.APPEND);
+            Files.writeString(
+                    home.resolve("config").resolve(file), String.join("\n", lines), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
