@@ -152,10 +152,8 @@
         <configuration>
           <!-- These tests also wait, so three at a time are faster even on two cores. -->
           <forkCount>3</forkCount>
-          <systemPropertyVariables>
-            <!-- Each fork has ports of its own: see Ports. -->
-            <fork>${surefire.forkNumber}</fork>
-          </systemPropertyVariables>
+          <!-- Each fork has ports of its own: see Ports. Maven drops a value that is nothing but the fork's number. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfork=${surefire.forkNumber}</argLine>
           <groups>${tests.only}</groups>
           <excludedGroups>${tests.without}</excludedGroups>
         </configuration>
