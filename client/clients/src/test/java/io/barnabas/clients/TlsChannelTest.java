@@ -24,27 +24,28 @@ import org.junit.jupiter.api.Timeout;
 class TlsChannelTest {
     private static final int MAX_BUFFERED_BYTES = 5000;
 
-    private final long seed = new Random().nextLong();
+    private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     /** One direction of the network. */
     private final class Wire {
         private final ByteBuffer bytes = ByteBuffer.allocate(MAX_BUFFERED_BYTES);
         private boolean closed;
+        private boolean congested = true;
 
         int write(ByteBuffer from) {
-            return transfer(from, bytes);
+            return transfer(from, bytes, congested ? random.nextInt(MAX_BUFFERED_BYTES) : MAX_BUFFERED_BYTES);
         }
 
         int read(ByteBuffer into) {
             bytes.flip();
-            int count = transfer(bytes, into);
+            int count = transfer(bytes, into, random.nextInt(MAX_BUFFERED_BYTES));
             bytes.compact();
             return count == 0 && closed && bytes.position() == 0 ? -1 : count;
         }
 
-        private int transfer(ByteBuffer from, ByteBuffer into) {
-            int count = Math.min(random.nextInt(MAX_BUFFERED_BYTES), Math.min(from.remaining(), into.remaining()));
+        private static int transfer(ByteBuffer from, ByteBuffer into, int maxBytes) {
+            int count = Math.min(maxBytes, Math.min(from.remaining(), into.remaining()));
             into.put(from.slice(from.position(), count));
             from.position(from.position() + count);
             return count;
@@ -168,7 +169,8 @@ class TlsChannelTest {
         connect(TestTls.trusting(), ClientAuth.REQUIRED);
         assertThrows(RefusedException.class, this::shakeHands);
 
-        // When
+        // When the socket takes the whole alert: closing does not wait for it
+        toClient.congested = false;
         server.close();
 
         // Then
