@@ -126,7 +126,8 @@ class ClusterBench:
     def first_minute(self, cluster):
         """Brokers that have just started, with a moderate load: what the JVM's compilers take is part of it."""
         cluster.create("first-minute", "--replica-assignment", ASSIGNMENT)
-        loads.latency(cluster, self.loader(), "first-minute", "all", 1024, rate=2000, seconds=50)
+        with loads.WarmProducer(self.loader()) as producer:
+            producer.latency(cluster, "first-minute", "all", 1024, rate=2000, seconds=55)
         self.bench.record(cluster, {"3 brokers, RF=3: CPU s of all brokers in their first minute, at 2000 records/s":
                                     cluster.cpu_seconds()})
 
@@ -149,13 +150,13 @@ class ClusterBench:
             self.bench.note(f"replicated: produce acks=all {size} B, {records} records a round")
             self.rounds(lambda cluster, _, s=size, n=records: renamed(
                 loads.produce(cluster, self.loader(), "replicated", "all", s, n)), rounds, warm_up=1)
-        self.bench.note("replicated: latency, 2000 records/s")
-        self.rounds(lambda cluster, _: renamed(
-            loads.latency(cluster, self.loader(), "replicated", "all", 1024, rate=2000, seconds=8)), rounds)
-        self.bench.note("replicated: warm producer")
         with loads.WarmProducer(self.loader()) as producer:
+            self.bench.note("replicated: warm producer")
             self.rounds(lambda cluster, _: renamed(producer.produce(cluster, "replicated", 1024, 400_000)), rounds,
                         producer.WARM_UP_ROUNDS)
+            self.bench.note("replicated: latency, 2000 records/s")
+            self.rounds(lambda cluster, _: renamed(producer.latency(cluster, "replicated", "all", 1024, rate=2000, seconds=10)),
+                        rounds, producer.WARM_UP_ROUNDS)
 
     def loader(self):
         return self.clusters[1].members[1]

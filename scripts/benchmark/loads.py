@@ -51,8 +51,8 @@ def partitions_1000(product, topic):
             "create 1,000 partitions, broker CPU s": product.broker.cpu_seconds() - before}
 
 
-def producer_settings(product, acks):
-    return [f"bootstrap.servers={product.bootstrap}", f"acks={acks}", "linger.ms=20", "batch.size=16384",
+def producer_settings(product, acks, linger_ms=20):
+    return [f"bootstrap.servers={product.bootstrap}", f"acks={acks}", f"linger.ms={linger_ms}", "batch.size=16384",
             *settings_of(product)]
 
 
@@ -74,7 +74,7 @@ def produce(product, loader, topic, acks, size, records):
 
 
 class WarmProducer:
-    """The load of produce() from one JVM for all rounds and both products. WarmProducer.java says why."""
+    """Loads from one JVM for all rounds and both products. WarmProducer.java says why."""
 
     WARM_UP_ROUNDS = 2
 
@@ -87,14 +87,27 @@ class WarmProducer:
     def __exit__(self, *_):
         self.process.stop()
 
-    def produce(self, product, topic, size, records):
+    def send(self, product, topic, size, records, rate, settings):
+        """Returns the producer's figures, and the broker's CPU seconds meanwhile."""
         os.sync()
         before = product.broker.cpu_seconds()
-        micros = int(self.process.ask("\t".join([topic, str(size), str(records), *producer_settings(product, "all")])))
-        cpu = product.broker.cpu_seconds() - before
+        answer = self.process.ask("\t".join([topic, str(size), str(records), str(rate), *settings]))
+        return [int(x) for x in answer.split()], product.broker.cpu_seconds() - before
+
+    def produce(self, product, topic, size, records):
+        """The load of produce()."""
+        (micros,), cpu = self.send(product, topic, size, records, 0, producer_settings(product, "all"))
         label = f"warm producer, acks=all {size} B"
         return {f"{label}, broker CPU s per GB": cpu / (records * size / GB),
                 f"{label}, records per second": records / (micros / 1e6)}
+
+    def latency(self, product, topic, acks, size, rate, seconds):
+        """Records at a fixed rate, each batch sent at once."""
+        records = rate * seconds
+        (p50, p99), cpu = self.send(product, topic, size, records, rate, producer_settings(product, acks, linger_ms=0))
+        label = f"produce acks={acks} {size} B at {rate}/s"
+        return {f"{label}, p50 ms": p50 / 1000, f"{label}, p99 ms": p99 / 1000,
+                f"{label}, broker CPU s per million records": cpu / (records / 1e6)}
 
 
 def source_command(loader, name):
@@ -107,17 +120,6 @@ def source(product, loader, name, *arguments):
     before = product.broker.cpu_seconds()
     _, out = timed([*source_command(loader, name), product.bootstrap, *map(str, arguments)])
     return [int(x) for x in out.split()], product.broker.cpu_seconds() - before
-
-
-def latency(product, loader, topic, acks, size, rate, seconds):
-    """Apache's producer at a fixed rate, each batch sent at once; the first five seconds are warm-up."""
-    os.sync()
-    measured = rate * seconds
-    warm_up = rate * 5
-    micros, cpu = source(product, loader, "PacedProducer.java", topic, acks, size, rate, warm_up, measured)
-    label = f"produce acks={acks} {size} B at {rate}/s"
-    return {f"{label}, p50 ms": micros[0] / 1000, f"{label}, p99 ms": micros[1] / 1000,
-            f"{label}, broker CPU s per million records": cpu / ((warm_up + measured) / 1e6)}
 
 
 def consume(product, loader, topic, size, records):
