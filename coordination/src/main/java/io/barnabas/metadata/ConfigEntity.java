@@ -73,6 +73,17 @@ public record ConfigEntity(String path) {
         return encoded.equals(DEFAULT) ? null : Sanitizer.desanitize(encoded);
     }
 
+    // Written out, because the JVM needs 10 to 30 ms to generate these methods, and every start of a broker calls them.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ConfigEntity that && path.equals(that.path);
+    }
+
+    @Override
+    public int hashCode() {
+        return path.hashCode();
+    }
+
     private static String encoded(String name) {
         return name == null ? DEFAULT : Sanitizer.sanitize(name);
     }

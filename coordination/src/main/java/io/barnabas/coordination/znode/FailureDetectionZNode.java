@@ -4,6 +4,7 @@ import io.barnabas.common.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -70,6 +71,23 @@ public final class FailureDetectionZNode {
         public String path() {
             String name = kind.word + "-" + brokerId + "-" + epoch;
             return PARENT + "/" + (kind == Kind.REFUSED ? name + "-" + reporter + "-" + reporterEpoch : name);
+        }
+
+        // Written out, because the JVM needs 10 to 30 ms to generate these methods, and every start of a broker calls
+        // them.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Mark that
+                    && kind == that.kind
+                    && brokerId == that.brokerId
+                    && epoch == that.epoch
+                    && reporter == that.reporter
+                    && reporterEpoch == that.reporterEpoch;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(kind.ordinal(), brokerId, epoch, reporter, reporterEpoch);
         }
     }
 
