@@ -161,6 +161,9 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier3InvocationThreshold=400 -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000"
     # The optimizing compiler took half of the CPU time of the first minutes. It inlines less, and the speed later is the same.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
+    # The first time stamp of the log would load the locale data of CLDR, which takes 50 ms. Java 21 warns of the older data,
+    # and plugins of Connect may depend on CLDR.
+    [[ $role = connect || $java_major -ge 21 ]] || KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.locale.providers=COMPAT"
     # Only optimized code uses the processor's instructions for AES-GCM. Until then TLS needs several times the CPU time.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=quiet"
     for cipher_class in CounterMode GCTR GHASH; do
