@@ -33,6 +33,11 @@ final class NativeTls {
      */
     static Supplier<SSLEngine> serverEngines(SSLEngine model, KeyManager[] keyManagers, TrustManager[] trustManagers) {
         if (!OpenSsl.isAvailable()) {
+            if (!(OpenSsl.unavailabilityCause() instanceof ClassNotFoundException)) {
+                LOG.warn(
+                        "BoringSSL cannot be loaded, so the JDK encrypts. Check that its jar is for this platform: {}",
+                        OpenSsl.unavailabilityCause().getMessage());
+            }
             return null;
         }
         SslContextBuilder builder = SslContextBuilder.forServer(keyManagers[0])

@@ -40,7 +40,8 @@ public final class TlsContext {
     private final TlsConfig config;
     private final KeyStore keyStore;
     private final SSLContext context;
-    private final Supplier<SSLEngine> listenerEngines;
+    /** Null if the JDK encrypts. */
+    private final Supplier<SSLEngine> nativeEngines;
 
     private TlsContext(TlsConfig config, boolean isServer) {
         this.config = config;
@@ -66,9 +67,7 @@ public final class TlsContext {
                     && config.provider() == null
                     && config.secureRandom() == null
                     && config.cipherSuites().isEmpty();
-            Supplier<SSLEngine> nativeEngines =
-                    mayBeNative ? NativeTls.serverEngines(engine, keyManagers, trustManagers) : null;
-            listenerEngines = nativeEngines == null ? this::newServerEngine : nativeEngines;
+            nativeEngines = mayBeNative ? NativeTls.serverEngines(engine, keyManagers, trustManagers) : null;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new ConfigException("TLS cannot be set up from the ssl.* settings: " + e.getMessage());
         }
@@ -94,7 +93,12 @@ public final class TlsContext {
 
     /** The server's side of a new connection of a listener. It is native if the library is in the class path. */
     public SSLEngine newListenerEngine() {
-        return listenerEngines.get();
+        return isNative() ? nativeEngines.get() : newServerEngine();
+    }
+
+    /** Whether {@link #newListenerEngine} encrypts with BoringSSL instead of the JDK. */
+    public boolean isNative() {
+        return nativeEngines != null;
     }
 
     /** The server's side of a new connection, in Java. */

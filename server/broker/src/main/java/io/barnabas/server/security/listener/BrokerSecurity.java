@@ -44,6 +44,11 @@ public final class BrokerSecurity {
         this.accounts = accounts;
         this.listeners = listeners(config);
         this.links = links(config);
+        listeners.forEach((name, security) -> {
+            if (security.tls() != null) {
+                LOG.info("Listener {} encrypts with {}", name, security.tls().isNative() ? "BoringSSL" : "the JDK");
+            }
+        });
     }
 
     /**
