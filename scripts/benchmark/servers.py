@@ -118,6 +118,8 @@ class Product:
         self.port = free_port()
         self.broker = None
         self.client_settings = {}
+        # Only our start script reads CLASSPATH.
+        self.optional_jars = []
 
     def write_properties(self, zookeeper, chroot=None, extra=""):
         shipped = (REPO / "config" / "server.properties").read_text()
@@ -149,7 +151,7 @@ class Product:
         shutil.rmtree(self.work / "data", ignore_errors=True)
 
     def env(self):
-        return {"LOG_DIR": str(self.work / "logs")}
+        return {"LOG_DIR": str(self.work / "logs"), "CLASSPATH": ":".join(map(str, self.optional_jars))}
 
     def topics_command(self, *arguments):
         return [*self.tool_command("kafka-topics", "org.apache.kafka.tools.TopicCommand"), "--bootstrap-server",

@@ -1,11 +1,14 @@
 """The same loads over TLS 1.3: brokers with a certificate of their own, clients that check it."""
 
+import platform
 import subprocess
+import sys
 
 import loads
-from servers import free_port
+from servers import REPO, free_port
 
 PASSWORD = "benchmark"
+TCNATIVE = "2.0.85.Final"
 
 
 class TlsListener:
@@ -27,8 +30,9 @@ class TlsListener:
     def bootstrap(self):
         return f"127.0.0.1:{self.port}"
 
-    def restart(self, zookeeper):
+    def restart(self, zookeeper, optional_jars):
         self.product.stop()
+        self.product.optional_jars = optional_jars
         self.product.write_properties(zookeeper, extra=(
             f"listeners=PLAINTEXT://127.0.0.1:{self.product.port},SSL://{self.bootstrap}\n"
             f"ssl.keystore.location={self.key_store}\nssl.keystore.type=PKCS12\nssl.keystore.password={PASSWORD}\n"))
@@ -43,20 +47,35 @@ def make_key_store(folder):
     return file
 
 
+def fetch_boringssl(folder):
+    """The optional jars of docs/security.md, from Maven Central."""
+    processor = platform.machine().replace("aarch64", "aarch_64")
+    for artifact in (f"classes:{TCNATIVE}", f"boringssl-static:{TCNATIVE}:jar:linux-{processor}"):
+        subprocess.run(["mvn", "-B", "-q", "-N", "dependency:copy", f"-DoutputDirectory={folder}",
+                        f"-Dartifact=io.netty:netty-tcnative-{artifact}"], cwd=REPO, check=True, stdout=sys.stderr)
+    return sorted(folder.glob("netty-tcnative-*.jar"))
+
+
 def run(bench, work, zookeeper):
     key_store = make_key_store(work)
-    listeners = [TlsListener(product, key_store) for product in bench.products]
-    for listener in listeners:
-        listener.restart(zookeeper)
-        loads.create_topic(listener.product, "tls", 4)
-    plain, bench.products = bench.products, listeners
-    records = bench.options.megabytes * 1_000_000 // 1024
-    bench.note(f"TLS: produce and consume 1024 B, {records} records a round")
-    bench.rounds(lambda listener, _: labelled(loads.produce(listener, bench.loader, "tls", "all", 1024, records)), warm_up=2)
-    bench.rounds(lambda listener, _: labelled(loads.consume(listener, bench.loader, "tls", 1024, records)))
-    bench.warm_produce("tls", labelled)
+    plain = bench.products
+    bench.products = [TlsListener(product, key_store) for product in plain]
+    # Apache's broker has no choice. It restarts as well, so that both have compiled their code for the same time.
+    for label, topic, jars in (("TLS", "tls", []), ("TLS with BoringSSL", "boringssl", fetch_boringssl(work))):
+        for listener in bench.products:
+            listener.restart(zookeeper, jars)
+        measure(bench, label, topic)
     bench.products = plain
 
 
-def labelled(figures):
-    return {f"TLS: {name}": value for name, value in figures.items()}
+def measure(bench, label, topic):
+    def labelled(figures):
+        return {f"{label}: {name}": value for name, value in figures.items()}
+
+    for listener in bench.products:
+        loads.create_topic(listener.product, topic, 4)
+    records = bench.options.megabytes * 1_000_000 // 1024
+    bench.note(f"{label}: produce and consume 1024 B, {records} records a round")
+    bench.rounds(lambda listener, _: labelled(loads.produce(listener, bench.loader, topic, "all", 1024, records)), warm_up=2)
+    bench.rounds(lambda listener, _: labelled(loads.consume(listener, bench.loader, topic, 1024, records)))
+    bench.warm_produce(topic, labelled)
