@@ -43,6 +43,7 @@ final class BrokerChangeRules {
                             ? brokers.withBrokerOverrides(overrides)
                             : brokers.withDefaultOverrides(overrides))
                     .effective();
+            after.throwIfRefused();
             ListenerChangeRules.throwIfInvalid(before, after);
             TlsChangeRules.throwIfInvalid(before, after);
             throwIfThreadsJump(before, after);

@@ -286,4 +286,12 @@ public final class KafkaConfig {
     public List<String> refusals() {
         return ConfigAdvice.refusals(this);
     }
+
+    /** @throws ConfigException with the first of the {@link #refusals} */
+    public void throwIfRefused() {
+        List<String> refusals = refusals();
+        if (!refusals.isEmpty()) {
+            throw new ConfigException(refusals.get(0));
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.barnabas.server.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.ConfigStore;
@@ -148,6 +149,13 @@ class DynamicBrokerConfigTest {
                             + " and restart the broker.",
                     refusal("1", name, "Mine"));
         }
+    }
+
+    @Test
+    void shouldRefuseACallbackHandlerOfOthers() {
+        String refusal = refusal("1", "listener.name.a.plain.sasl.server.callback.handler.class", "com.example.Mine");
+
+        assertTrue(refusal.contains("com.example.Mine names a class that should check logins"), refusal);
     }
 
     @Test

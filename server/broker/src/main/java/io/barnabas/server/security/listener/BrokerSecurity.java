@@ -57,6 +57,8 @@ public final class BrokerSecurity {
      * @throws ConfigException if a new one cannot be protected as its settings say
      */
     public synchronized Map<String, ListenerSecurity> listeners(KafkaConfig changed) {
+        // Apache's brokers and tools can store classes of others in ZooKeeper.
+        changed.throwIfRefused();
         Map<String, ListenerSecurity> protections = new LinkedHashMap<>();
         for (Listener listener : changed.listeners().listeners()) {
             ListenerSecurity present = listeners.get(listener.name());
