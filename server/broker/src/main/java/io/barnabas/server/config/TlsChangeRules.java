@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks changed certificates and keys of listeners before they are stored (KIP-226). Without this check, a mistake would
- * end all new connections.
+ * Checks changed certificates and keys of listeners before they are stored (KIP-226) or used. Without this check, a
+ * mistake would end all new connections.
  */
-final class TlsChangeRules {
+public final class TlsChangeRules {
     private TlsChangeRules() {}
 
     /**
@@ -34,26 +34,43 @@ final class TlsChangeRules {
             Map<String, Object> present = new ListenerSettings(before, listener.name()).tls();
             Map<String, Object> settings = new ListenerSettings(after, listener.name()).tls();
             if (before.listeners().listener(listener.name()).isEmpty()) {
-                certificates(listener.name(), settings);
+                read(listener.name(), settings);
             } else if (!settings.equals(present)) {
-                throwIfInvalid(listener.name(), present, settings);
+                throwIfNoReplacement(after, listener.name(), certificates(present), read(listener.name(), settings));
             }
         }
     }
 
-    private static void throwIfInvalid(String listener, Map<String, Object> before, Map<String, Object> after) {
-        List<X509Certificate> certificates = certificates(listener, after);
-        List<X509Certificate> present = certificates(before);
+    /**
+     * Checks that a new certificate can take the place of a listener's present ones.
+     *
+     * @param config the settings with the new certificate
+     * @param present empty if they are not known
+     * @throws ConfigException if other brokers would not trust it, or if it has other names and that is not allowed
+     */
+    public static void throwIfNoReplacement(
+            KafkaConfig config, String listener, List<X509Certificate> present, TlsContext renewed) {
+        throwIfOtherNames(listener, new ListenerSettings(config, listener), present, renewed.ownCertificates());
+        if (config.listeners().betweenBrokers().contains(listener)) {
+            TrustCheck.throwIfNotTrusted(renewed);
+        }
+    }
+
+    private static void throwIfOtherNames(
+            String listener,
+            ListenerSettings after,
+            List<X509Certificate> present,
+            List<X509Certificate> certificates) {
         if (present.isEmpty()) {
             return;
         }
-        if (!Boolean.TRUE.equals(after.get("ssl.allow.dn.changes"))
+        if (!Boolean.TRUE.equals(after.value("ssl.allow.dn.changes"))
                 && !subjects(certificates).equals(subjects(present))) {
             throw new ConfigException("The listener " + listener + " has a certificate for " + subjects(present)
                     + ", and the new one is for " + subjects(certificates)
                     + ". ssl.allow.dn.changes=true allows this.");
         }
-        if (!Boolean.TRUE.equals(after.get("ssl.allow.san.changes"))
+        if (!Boolean.TRUE.equals(after.value("ssl.allow.san.changes"))
                 && !alternativeNames(certificates).containsAll(alternativeNames(present))) {
             throw new ConfigException("The listener " + listener + " has a certificate with the alternative names "
                     + alternativeNames(present) + ", and the new one has only " + alternativeNames(certificates)
@@ -61,11 +78,11 @@ final class TlsChangeRules {
         }
     }
 
-    private static List<X509Certificate> certificates(String listener, Map<String, Object> settings) {
+    private static TlsContext read(String listener, Map<String, Object> settings) {
         try {
             TlsContext tls = TlsContext.forServer(TlsConfig.of(settings));
             tls.throwIfKeysDoNotMatch();
-            return tls.ownCertificates();
+            return tls;
         } catch (ConfigException e) {
             throw new ConfigException("The listener " + listener + " cannot use these TLS settings: " + e.getMessage());
         }

@@ -3,6 +3,7 @@ package io.barnabas.server.config;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
 import java.io.File;
@@ -107,6 +108,20 @@ class TlsChangeRulesTest {
                 "The listener SSL has a certificate with the alternative names [broker, other], and the new one has only"
                         + " [broker]. ssl.allow.san.changes=true allows this.",
                 refusal(Map.of(PREFIX + "location", file("fewer"))));
+    }
+
+    @Test
+    void shouldRefuseACertificateThatOtherBrokersWouldNotTrust() {
+        // Given
+        String betweenBrokers =
+                ";inter.broker.listener.name=SSL;ssl.truststore.type=PKCS12;ssl.truststore.password=store-password;ssl.truststore.location=";
+        Map<String, String> renewed = Map.of(PREFIX + "location", file("renewed"));
+        // When
+        ApiException refusal =
+                assertThrows(ApiException.class, () -> change(betweenBrokers + file("present"), renewed));
+        // Then
+        assertTrue(refusal.getMessage().startsWith("Other brokers would not accept"), refusal.getMessage());
+        assertDoesNotThrow(() -> change(betweenBrokers + file("renewed"), renewed));
     }
 
     @Test

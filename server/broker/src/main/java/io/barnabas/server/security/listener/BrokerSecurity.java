@@ -9,6 +9,7 @@ import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
 import io.barnabas.server.config.ListenerSettings;
+import io.barnabas.server.config.TlsChangeRules;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
@@ -118,15 +119,11 @@ public final class BrokerSecurity {
         ListenerSettings settings = new ListenerSettings(config, listener.name());
         TlsContext renewed = TlsContext.forServer(serverTls(settings, listener.securityProtocol()));
         renewed.throwIfKeysDoNotMatch();
-        TlsReplacement.throwIfForOther(
-                security.tls(),
-                renewed,
-                config.getBoolean("ssl.allow.dn.changes"),
-                config.getBoolean("ssl.allow.san.changes"));
+        TlsChangeRules.throwIfNoReplacement(
+                config, listener.name(), security.tls().ownCertificates(), renewed);
         ClientSecurity link = links.get(listener.name());
         if (link != null) {
             // The links share the checked context. The files could change before a second read.
-            TlsReplacement.throwIfNotTrusted(renewed, renewed);
             links.put(listener.name(), new ClientSecurity(link.protocol(), renewed, link.login()));
         }
         security.replaceTls(renewed);
