@@ -69,6 +69,11 @@ public final class SaslLogins {
         return MODULES.get(mechanism);
     }
 
+    /** Whether this class name is the login module of a supported mechanism. */
+    public static boolean isBuiltIn(String loginModule) {
+        return MODULES.containsValue(loginModule);
+    }
+
     /** Fresh random text for a SCRAM exchange. */
     public static String nonce() {
         byte[] bytes = new byte[NONCE_BYTES];

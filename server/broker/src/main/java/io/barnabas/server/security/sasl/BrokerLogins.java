@@ -40,9 +40,7 @@ public final class BrokerLogins {
             }
             return Optional.of(entry);
         }
-        // A listener with its own section must not admit the users of the common one.
-        String own = listener.toLowerCase(Locale.ROOT) + "." + SECTION;
-        String section = JaasConfig.loginModules(own).isEmpty() ? SECTION : own;
+        String section = section();
         List<String> modules = JaasConfig.loginModules(section);
         if (!modules.isEmpty() && !modules.contains(module)) {
             throw new ConfigException("The JAAS section " + section + " has only " + String.join(", ", modules)
@@ -50,6 +48,27 @@ public final class BrokerLogins {
                     + key + ".");
         }
         return JaasConfig.section(section, module);
+    }
+
+    /** A listener with its own section must not admit the users of the common one. */
+    private String section() {
+        String own = listener.toLowerCase(Locale.ROOT) + "." + SECTION;
+        return JaasConfig.loginModules(own).isEmpty() ? SECTION : own;
+    }
+
+    /** @throws ConfigException if the JAAS configuration of a mechanism names a module that is not built in */
+    void throwIfForeignModule(String mechanism) {
+        String key = key(mechanism);
+        String value = config.originals().get(key);
+        List<String> modules = value == null
+                ? JaasConfig.loginModules(section())
+                : List.of(JaasConfig.parse(key, new Password(value)).loginModule());
+        for (String module : modules) {
+            if (!SaslLogins.isBuiltIn(module)) {
+                throw new ConfigException((value == null ? "The JAAS section " + section() : key)
+                        + " names the login module " + module + ", which this broker cannot load.");
+            }
+        }
     }
 
     /** @throws ConfigException if there is none; the message says where it belongs */

@@ -55,6 +55,7 @@ public final class SaslServerFactory {
     }
 
     private Mechanism mechanism(String name) {
+        logins.throwIfForeignModule(name);
         return switch (name) {
             case "PLAIN" -> plain();
             case "SCRAM-SHA-256" -> scram(ScramMechanism.SCRAM_SHA_256);
