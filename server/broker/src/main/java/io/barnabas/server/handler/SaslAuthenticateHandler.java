@@ -26,7 +26,7 @@ public final class SaslAuthenticateHandler implements RequestHandler<SaslAuthent
         login.evaluate(request.authBytes(), context.executor(), step -> {
             if (step.refusal() == null) {
                 context.respond(new SaslAuthenticateResponseData()
-                        .setAuthBytes(step.token())
+                        .setAuthBytes(step.token() == null ? new byte[0] : step.token())
                         .setSessionLifetimeMs(step.sessionLifetimeMs()));
             } else {
                 context.refuseLogin(

@@ -77,7 +77,10 @@ final class LoginGate {
             return false;
         }
         checkSize(frame.readableBytes());
-        if (withoutHeaders && login.isExchanging() || isOldGssapi(frame)) {
+        if (isOldGssapi(frame) && login.choose(GSSAPI)) {
+            withoutHeaders = true;
+        }
+        if (withoutHeaders && login.isExchanging()) {
             evaluate(frame);
             return true;
         }
@@ -87,11 +90,10 @@ final class LoginGate {
 
     private boolean isOldGssapi(ByteBuf frame) {
         boolean first = !login.isExchanging() && !login.isComplete();
-        boolean old = first
+        return first
                 && frame.isReadable()
                 && frame.getByte(frame.readerIndex()) == GSSAPI_TAG
                 && login.servers().names().contains(GSSAPI);
-        return old && login.choose(GSSAPI);
     }
 
     private void throwIfNotAllowed(ByteBuf frame) {
@@ -118,9 +120,12 @@ final class LoginGate {
         login.evaluate(token, channel.eventLoop(), step -> {
             if (step.refusal() == null) {
                 busy = false;
-                channel.writeAndFlush(Unpooled.buffer(Integer.BYTES + step.token().length)
-                        .writeInt(step.token().length)
-                        .writeBytes(step.token()));
+                // GSSAPI ends without a message. The client would take an empty one for its first response.
+                if (step.token() != null) {
+                    channel.writeAndFlush(Unpooled.buffer(Integer.BYTES + step.token().length)
+                            .writeInt(step.token().length)
+                            .writeBytes(step.token()));
+                }
                 connection.onTokenEvaluated();
             } else {
                 // This form of the protocol has no response for it.

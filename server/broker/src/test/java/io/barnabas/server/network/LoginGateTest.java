@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.Password;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.SaslAuthenticateRequestData;
 import io.barnabas.common.message.SaslAuthenticateResponseData;
@@ -11,22 +13,32 @@ import io.barnabas.common.message.SaslHandshakeRequestData;
 import io.barnabas.common.message.SaslHandshakeResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.SaslLogins;
+import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.SaslAuthenticateHandler;
 import io.barnabas.server.handler.SaslHandshakeHandler;
 import io.barnabas.server.security.listener.BrokerSecurity;
+import io.barnabas.server.security.sasl.TestKerberos;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.security.sasl.SaslClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of a SASL listener that are not logged in, or not yet. */
 class LoginGateTest {
@@ -37,13 +49,29 @@ class LoginGateTest {
     private final TestSocketServer server = start(0);
 
     private TestSocketServer start(int failureDelayMs) {
-        KafkaConfig config = KafkaConfig.of(Map.of(
-                "zookeeper.connect", "zk:2181",
-                "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
-                "sasl.enabled.mechanisms", "PLAIN",
-                "connection.failed.authentication.delay.ms", "" + failureDelayMs,
-                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
-                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=\"right\";"));
+        return start(config(
+                "PLAIN",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=\"right\";",
+                failureDelayMs));
+    }
+
+    private static KafkaConfig config(String mechanism, String jaas, int failureDelayMs) {
+        return KafkaConfig.of(Map.of(
+                "zookeeper.connect",
+                "zk:2181",
+                "listeners",
+                "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
+                "sasl.enabled.mechanisms",
+                mechanism,
+                "sasl.kerberos.service.name",
+                "kafka",
+                "connection.failed.authentication.delay.ms",
+                "" + failureDelayMs,
+                "listener.name.sasl_plaintext." + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config",
+                jaas));
+    }
+
+    private TestSocketServer start(KafkaConfig config) {
         SaslHandshakeHandler handshake = new SaslHandshakeHandler();
         SaslAuthenticateHandler authenticate = new SaslAuthenticateHandler();
         return new TestSocketServer.Builder()
@@ -171,6 +199,63 @@ class LoginGateTest {
         } finally {
             idle.forEach(TestClient::close);
         }
+    }
+
+    @Test
+    void shouldNotListenIfAClassOfOthersShouldCheckTheLogins() {
+        Map<String, String> settings =
+                Map.of("zookeeper.connect", "zk:2181", "sasl.server.callback.handler.class", "com.example.Mine");
+
+        ConfigException refusal = assertThrows(ConfigException.class, () -> start(KafkaConfig.of(settings)));
+
+        assertTrue(refusal.getMessage().contains("com.example.Mine"), refusal.getMessage());
+    }
+
+    @Test
+    void shouldAcceptAPasswordWithoutAHeader() {
+        try (TestClient client = server.connect()) {
+            // When
+            shakeHandsTheOldWay(client, "PLAIN");
+            client.send(TestClient.frame("\0alice\0right".getBytes(StandardCharsets.UTF_8)));
+            // Then
+            assertEquals(0, client.receive().length);
+            client.askForMetadata(2);
+        }
+    }
+
+    @ParameterizedTest(name = "with a handshake: {0}")
+    @ValueSource(booleans = {true, false})
+    void shouldAcceptKerberosTokensWithoutAHeader(boolean withHandshake, @TempDir Path folder) throws Exception {
+        try (TestKerberos kerberos = new TestKerberos(folder)) {
+            // Given
+            KafkaConfig config = config("GSSAPI", kerberos.jaasOf("kafka/localhost"), 0);
+            SaslClient alice = SaslLogins.of(
+                            "GSSAPI",
+                            JaasConfig.parse("alice", new Password(kerberos.jaasOf("alice"))),
+                            new ListenerSettings(config, "SASL_PLAINTEXT").sasl("GSSAPI"))
+                    .newClient("localhost");
+            try (TestSocketServer broker = start(config);
+                    TestClient client = broker.connect()) {
+                // When
+                if (withHandshake) {
+                    shakeHandsTheOldWay(client, "GSSAPI");
+                }
+                client.send(TestClient.frame(alice.evaluateChallenge(new byte[0])));
+                while (!alice.isComplete()) {
+                    client.send(TestClient.frame(alice.evaluateChallenge(client.receive())));
+                }
+                // Then
+                client.askForMetadata(2);
+                assertEquals(1, served.get());
+            }
+        }
+    }
+
+    private static void shakeHandsTheOldWay(TestClient client, String mechanism) {
+        short old = 0;
+        client.send(TestClient.frame(
+                ApiKeys.SASL_HANDSHAKE, old, 1, new SaslHandshakeRequestData().setMechanism(mechanism)));
+        client.receive(ApiKeys.SASL_HANDSHAKE, old, 1, new SaslHandshakeResponseData());
     }
 
     @Test

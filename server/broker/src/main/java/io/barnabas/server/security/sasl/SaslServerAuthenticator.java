@@ -35,7 +35,7 @@ public final class SaslServerAuthenticator {
     /**
      * The result of one step.
      *
-     * @param token the server's message; null if the login is refused
+     * @param token the server's message; null if the login is refused, or complete without a further message
      * @param sessionLifetimeMs how long the login is valid; 0 for ever, or while it is not complete
      * @param refusal why the login is refused, in words for the client; null if it is not
      */
@@ -169,8 +169,7 @@ public final class SaslServerAuthenticator {
             if (server == null) {
                 server = mechanism.factory().newServer();
             }
-            byte[] token = server.evaluateResponse(message);
-            return new Step(token == null ? new byte[0] : token, 0, null);
+            return new Step(server.evaluateResponse(message), 0, null);
         } catch (LoginRefusedException e) {
             return new Step(null, 0, e.getMessage());
         } catch (SaslException | RuntimeException e) {

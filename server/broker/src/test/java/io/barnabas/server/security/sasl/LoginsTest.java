@@ -19,7 +19,6 @@ import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.sasl.SaslClientAuthenticator;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.RsaJsonWebKey;
@@ -89,7 +87,8 @@ class LoginsTest {
             SaslServerAuthenticator.Step step = steps.get(0);
             request = client.next(
                     step.refusal() == null
-                            ? new SaslAuthenticateResponseData().setAuthBytes(step.token())
+                            ? new SaslAuthenticateResponseData()
+                                    .setAuthBytes(step.token() == null ? new byte[0] : step.token())
                             : new SaslAuthenticateResponseData()
                                     .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                                     .setErrorMessage(step.refusal()));
@@ -106,6 +105,7 @@ class LoginsTest {
     private static String token(RsaJsonWebKey key, String audience, float expiresInMinutes) throws Exception {
         JwtClaims claims = new JwtClaims();
         claims.setSubject("alice");
+        claims.setIssuer("provider");
         if (audience != null) {
             claims.setAudience(audience);
         }
@@ -177,6 +177,20 @@ class LoginsTest {
     }
 
     @Test
+    void shouldAcceptOnlyTheExpectedIssuer() throws Exception {
+        // Given
+        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
+        key.setKeyId("key");
+        Path file = Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson());
+        String keys = "sasl.oauthbearer.jwks.endpoint.url=" + file.toUri();
+        String issuer = "sasl.oauthbearer.expected.issuer=";
+        String token = token(key, null, 10);
+        // When, then
+        assertEquals("User:alice", logInWith(token, server("OAUTHBEARER", OAUTH, keys, issuer + "provider")));
+        assertThrows(ApiException.class, () -> logInWith(token, server("OAUTHBEARER", OAUTH, keys, issuer + "other")));
+    }
+
+    @Test
     void shouldNotStartIfItCannotCheckTokens() {
         ConfigException refusal = assertThrows(ConfigException.class, () -> server("OAUTHBEARER", OAUTH));
         assertTrue(refusal.getMessage().contains("sasl.oauthbearer.jwks.endpoint.url"), refusal.getMessage());
@@ -184,40 +198,26 @@ class LoginsTest {
 
     @Test
     void shouldLogInClientsWithAKerberosTicket() throws Exception {
-        // Given
-        SimpleKdcServer kerberos = new SimpleKdcServer();
-        kerberos.setWorkDir(folder.toFile());
-        kerberos.setKdcRealm("EXAMPLE.COM");
-        kerberos.setKdcHost("localhost");
-        kerberos.setAllowUdp(false);
-        try (ServerSocket free = new ServerSocket(0)) {
-            kerberos.setKdcTcpPort(free.getLocalPort());
-        }
-        kerberos.init();
-        kerberos.start();
-        try {
-            System.setProperty(
-                    "java.security.krb5.conf", folder.resolve("krb5.conf").toString());
-            SaslServerAuthenticator server = server("GSSAPI", keyTab(kerberos, "kafka/localhost"));
+        try (TestKerberos kerberos = new TestKerberos(folder)) {
+            // Given
+            SaslServerAuthenticator server = server("GSSAPI", kerberos.jaasOf("kafka/localhost"));
             Map<String, Object> settings = clientSettings();
             settings.put("sasl.kerberos.service.name", "kafka");
 
             // When
-            String principal = logIn("GSSAPI", keyTab(kerberos, "alice"), settings, server);
+            String principal = logIn("GSSAPI", kerberos.jaasOf("alice"), settings, server);
 
             // Then
             assertEquals("User:alice", principal);
-        } finally {
-            System.clearProperty("java.security.krb5.conf");
-            kerberos.stop();
         }
     }
 
-    private String keyTab(SimpleKdcServer kerberos, String principal) throws Exception {
-        Path file = folder.resolve(principal.replace('/', '-') + ".keytab");
-        kerberos.createPrincipal(principal, "secret");
-        kerberos.exportPrincipal(principal, file.toFile());
-        return "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab=\"" + file
-                + "\" principal=\"" + principal + "@EXAMPLE.COM\";";
+    @Test
+    void shouldRefuseALoginModuleOfOthers() {
+        for (String mechanism : List.of("SCRAM-SHA-512", "OAUTHBEARER")) {
+            ConfigException refusal =
+                    assertThrows(ConfigException.class, () -> server(mechanism, "com.example.Directory required;"));
+            assertTrue(refusal.getMessage().contains("com.example.Directory"), refusal.getMessage());
+        }
     }
 }
