@@ -1,5 +1,6 @@
 package io.barnabas.server.security.oauth;
 
+import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import java.io.IOException;
@@ -25,12 +26,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the signature, times, issuer and audience of a JSON Web Token with the provider's public keys. Only asymmetric
- * signatures are accepted: whoever knows a public key could otherwise sign with it.
+ * signatures are accepted. Otherwise an attacker could sign a token with a public key.
  */
 public final class SignedTokenValidator implements TokenValidator {
     private static final Logger LOG = LoggerFactory.getLogger(SignedTokenValidator.class);
     private static final String URL_KEY = "sasl.oauthbearer.jwks.endpoint.url";
 
+    private final LogLimit logLimit = new LogLimit(Time.SYSTEM);
     private final JwtConsumer consumer;
     private final String subjectClaim;
     private final String scopeClaim;
@@ -111,7 +113,10 @@ public final class SignedTokenValidator implements TokenValidator {
                                     .map(detail -> detail.getErrorCode())
                                     .toList()
                     : "a claim has the wrong type";
-            LOG.info("A token was refused: {}", reason);
+            String leftOut = logLimit.admit();
+            if (leftOut != null) {
+                LOG.info("A token was refused: {}{}", reason, leftOut);
+            }
             throw new InvalidTokenException(reason);
         }
     }
