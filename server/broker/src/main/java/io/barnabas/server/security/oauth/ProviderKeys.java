@@ -34,6 +34,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     private final Time time;
     private volatile VerificationKeyResolver known = new JwksVerificationKeyResolver(List.of());
     private volatile long endedNs;
+    private volatile boolean failed;
     /** Null before the first login. */
     private Fetch last;
 
@@ -51,6 +52,9 @@ final class ProviderKeys implements VerificationKeyResolver {
     public Key resolveKey(JsonWebSignature signature, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         if (elapsedMs(endedNs) >= refreshMs) {
             await(maybeFetch());
+        } else if (failed) {
+            // The keys may be old. Logins do not wait, because the provider may still hang.
+            maybeFetch();
         }
         try {
             return known.resolveKey(signature, nesting);
@@ -81,7 +85,9 @@ final class ProviderKeys implements VerificationKeyResolver {
         try {
             String json = new Get().get(url).getBody();
             known = new JwksVerificationKeyResolver(new JsonWebKeySet(json).getJsonWebKeys());
+            failed = false;
         } catch (IOException | JoseException | RuntimeException e) {
+            failed = true;
             LOG.warn("Could not fetch the keys of the identity provider. Known keys stay in use: {}", e.toString());
         } finally {
             endedNs = time.nanoseconds();

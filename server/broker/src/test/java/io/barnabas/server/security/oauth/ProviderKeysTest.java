@@ -105,6 +105,18 @@ class ProviderKeysTest {
     }
 
     @Test
+    void shouldRepeatAFailedFetchAfterAPause() throws InterruptedException {
+        // Given
+        shouldKeepItsKeysIfAFetchFails();
+        requests.acquire();
+        // When
+        time.pass(ProviderKeys.PAUSE_MS, TimeUnit.MILLISECONDS);
+        isKnown("first");
+        // Then
+        assertTrue(requests.tryAcquire(10, TimeUnit.SECONDS));
+    }
+
+    @Test
     void shouldStopWaitingForAProviderThatHangs() throws InterruptedException {
         // Given
         answer = new CompletableFuture<>();
