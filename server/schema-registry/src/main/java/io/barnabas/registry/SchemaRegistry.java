@@ -66,7 +66,7 @@ public final class SchemaRegistry implements AutoCloseable {
         Map<String, String> settings = new HashMap<>(client);
         settings.put("default.api.timeout.ms", Integer.toString(config.initTimeoutMs()));
         try (Admin admin = Admin.create(settings)) {
-            return new SchemaTopic(admin, config.topic(), config.replicationFactor()).prepare();
+            return new SchemaTopic(admin, config.topic(), config.replicationFactor()).prepare(config.initTimeoutMs());
         } catch (ApiException e) {
             throw e.error() == Errors.REQUEST_TIMED_OUT
                     ? new ApiException(

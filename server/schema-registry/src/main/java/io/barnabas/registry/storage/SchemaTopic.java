@@ -23,7 +23,6 @@ public final class SchemaTopic {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaTopic.class);
     private static final String CLEANUP_POLICY = "cleanup.policy";
     private static final String COMPACT = "compact";
-    private static final int MAX_ATTEMPTS = 100;
     private static final long RETRY_PAUSE_MS = 100;
 
     private final Admin admin;
@@ -40,19 +39,21 @@ public final class SchemaTopic {
     /**
      * Returns when the topic exists and can be used.
      *
+     * @param timeoutMs how long to retry while the brokers have no metadata for the topic
      * @return the cluster's id
      * @throws ConfigException if the existing topic would lose schemas
      * @throws ApiException if the brokers refuse a request or do not answer
      */
-    public String prepare() {
-        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+    public String prepare(long timeoutMs) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        do {
             ClusterDescription cluster = get(admin.describeCluster());
             // A broker that has just started names no brokers until it has heard from the controller.
             if (!cluster.nodes().isEmpty() && isPrepared(cluster.nodes().size())) {
                 return cluster.clusterId();
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MS));
-        }
+        } while (System.nanoTime() - deadlineNanos < 0);
         throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                 "The brokers have no metadata for the topic " + name + ". Check that the cluster has a controller.");
     }
