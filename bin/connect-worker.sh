@@ -31,6 +31,11 @@ if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   for folder in "$libs/plugins" {"$base_dir","${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas"}/components/tables; do
     [ -d "$folder" ] && plugins+=${plugins:+,}$folder
   done
+  # Java reads settings as Latin-1, and a backslash starts an escape. print_path in barnabas has the same code.
+  if [[ $plugins == *[![:ascii:]]* || $plugins == *\\* ]] &&
+    hex=$(set -o pipefail; printf %s "$plugins" | iconv -f UTF-8 -t UTF-16BE | od -An -v -tx1); then
+    plugins=$(tr -d ' \n' <<< "$hex" | sed 's/..../\\u&/g')
+  fi
   defaults+=$'\n'plugin.path=$plugins
   [ -n "${CLASSPATH-}" ] || defaults+=$'\n'plugin.discovery=service_load
 fi

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The settings that Connect's scripts pass to the runtime, printed by a script in the place of the runtime. */
 class ConnectDefaultsIT {
+    private static final String USER_DATA = "da\\ta";
+
     @TempDir
     Path work;
 
@@ -41,8 +43,9 @@ class ConnectDefaultsIT {
     private Properties settings(String... file) throws IOException {
         Path path = Installation.write(work.resolve("worker.properties"), file);
         String script = work.resolve("bin/connect-distributed.sh").toString();
-        try (RunningProcess process =
-                RunningProcess.start("connect", work, Map.of("CLASSPATH", ""), List.of(script, path.toString()))) {
+        Map<String, String> variables = Map.of("CLASSPATH", "", "XDG_DATA_HOME", work + "/" + USER_DATA);
+        List<String> command = List.of(script, path.toString());
+        try (RunningProcess process = RunningProcess.start("connect", work, variables, command)) {
             assertEquals(0, process.awaitExit(Duration.ofSeconds(30)), process::transcript);
             Properties settings = new Properties();
             settings.load(new StringReader(String.join("\n", process.out())));
@@ -59,6 +62,15 @@ class ConnectDefaultsIT {
         assertTrue(settings.getProperty("plugin.path")
                 .startsWith(work.resolve("libs/plugins").toString()));
         assertEquals("service_load", settings.getProperty("plugin.discovery"));
+    }
+
+    @Test
+    void shouldEscapeTheFoldersOfPlugins() throws IOException {
+        Path tables = Files.createDirectories(work.resolve(USER_DATA).resolve("barnabas/components/tables"));
+
+        Properties settings = settings("group.id=a");
+
+        assertEquals(work.resolve("libs/plugins") + "," + tables, settings.getProperty("plugin.path"));
     }
 
     @Test
