@@ -75,6 +75,41 @@ class ConnectIT {
     }
 
     @Test
+    void shouldReadARecordOfTheAvroProducerWithBrokersFromZooKeeper() {
+        // Given
+        RunningProcess produced = Installation.runWithInput(
+                work,
+                "{\"id\": 7}\n",
+                "kafka-avro-console-producer.sh",
+                "--bootstrap-server",
+                stack.bootstrap(),
+                "--property",
+                "schema.registry.url=" + stack.registry(),
+                "--property",
+                "value.schema={\"type\":\"record\",\"name\":\"Order\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}]}",
+                "--topic",
+                "orders");
+        assertEquals(0, produced.awaitExit(LIMIT), produced::transcript);
+
+        // When
+        RunningProcess consumed = Installation.run(
+                work,
+                "kafka-avro-console-consumer.sh",
+                "--zookeeper",
+                stack.zooKeeper(),
+                "--property",
+                "schema.registry.url=" + stack.registry(),
+                "--topic",
+                "orders",
+                "--from-beginning",
+                "--max-messages",
+                "1");
+
+        // Then
+        assertEquals(List.of("{\"id\":7}"), consumed.out(), consumed::transcript);
+    }
+
+    @Test
     void shouldCopyATableOfPostgresThroughATopicIntoAnotherTable() {
         // Given
         Optional<PostgresServer> installed = PostgresServer.start();

@@ -32,11 +32,16 @@ final class LocalStack implements AutoCloseable {
     final Path work;
     final Path data;
     final int kafkaPort = Ports.free();
+    private final int zooKeeperPort = Ports.free();
     private final Path home;
 
     LocalStack(Path work) {
+        this(work, "stack");
+    }
+
+    LocalStack(Path work, String dataFolder) {
         this.work = work;
-        this.data = work.resolve("stack");
+        this.data = work.resolve(dataFolder);
         this.home = work.resolve("home");
         try {
             Path config = Files.createDirectories(home.resolve("config"));
@@ -53,20 +58,24 @@ final class LocalStack implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        set("zookeeper.properties", "clientPort=" + Ports.free());
+        set("zookeeper.properties", "clientPort=" + zooKeeperPort);
         set("server.properties", "listeners=PLAINTEXT://localhost:" + kafkaPort, "barnabas.http.listener=");
         set("schema-registry.properties", "listeners=http://127.0.0.1:" + Ports.free());
         set("connect-distributed.properties", "listeners=http://127.0.0.1:" + Ports.free());
     }
 
     /** Adds lines to a file in config/. As with some editors, the last one has no line break. */
-    private void set(String file, String... lines) {
+    void set(String file, String... lines) {
         try {
             Files.writeString(
-                    home.resolve("config").resolve(file), String.join("\n", lines), StandardOpenOption.APPEND);
+                    home.resolve("config").resolve(file), "\n" + String.join("\n", lines), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    String zooKeeper() {
+        return "localhost:" + zooKeeperPort;
     }
 
     String bootstrap() {

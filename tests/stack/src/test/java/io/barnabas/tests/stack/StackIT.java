@@ -30,7 +30,8 @@ class StackIT {
 
     @BeforeEach
     void install() {
-        stack = new LocalStack(work);
+        // A backslash needs an escape in the settings, like a letter outside ASCII, but works in every locale.
+        stack = new LocalStack(work, "st\\ack");
     }
 
     @AfterEach
@@ -53,6 +54,13 @@ class StackIT {
                 started.out(),
                 started::transcript);
         assertTrue(ignoresInterrupt(stack.pid("kafka")), "Ctrl-C in the terminal does not stop the services");
+        assertTrue(Files.isDirectory(stack.data.resolve("zookeeper/data")), "ZooKeeper's data are in the folder");
+        assertTrue(Files.isDirectory(stack.data.resolve("kafka/data")), "the broker's data are in the folder");
+
+        // Only a service that was started has a log.
+        RunningProcess log = stack.run("log", "kafka");
+        assertTrue(log.said("started (kafka.server.KafkaServer)"), log::transcript);
+        assertTrue(stack.run("log", "connect").said("connect has no log yet"));
 
         // A second start changes nothing.
         long registry = stack.pid("schema-registry");
@@ -136,6 +144,21 @@ class StackIT {
             assertTrue(started.said("port " + taken.getLocalPort() + " is taken by "), started::transcript);
             assertTrue(started.said("change 'listeners' in config/server.properties"), started::transcript);
         }
+    }
+
+    @Test
+    void shouldRefuseAnHttpsListenerBeforeItStartsAnything() {
+        stack.set("connect-distributed.properties", "listeners=https://127.0.0.1:8443");
+        assertRefused(stack.run("start"), "bin/connect-distributed.sh");
+
+        stack.set("schema-registry.properties", "listeners=https://127.0.0.1:8444");
+        assertRefused(stack.run("start", "schema-registry"), "bin/schema-registry-start.sh");
+    }
+
+    private static void assertRefused(RunningProcess started, String script) {
+        assertEquals(List.of(), started.out(), started::transcript);
+        assertEquals(1, started.err().size(), started::transcript);
+        assertTrue(started.said(script), started::transcript);
     }
 
     @Test
