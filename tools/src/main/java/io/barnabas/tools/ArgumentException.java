@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /** The arguments of a command do not fit its {@link ArgumentParser}, or ask for help. */
-public final class ArgumentException extends RuntimeException {
+public final class ArgumentException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     private final boolean help;
@@ -16,7 +16,7 @@ public final class ArgumentException extends RuntimeException {
     }
 
     private ArgumentException(String message, boolean help, List<String> similar) {
-        super(message, null, false, false);
+        super(message);
         this.help = help;
         this.similar = similar;
     }

@@ -1,18 +1,16 @@
 package io.barnabas.tools;
 
 /** One option was misused: unknown, without its argument, given twice, or with an argument of another type. */
-public final class OptionException extends RuntimeException {
+public final class OptionException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     private final String kafkaClass;
     private final boolean grammar;
-    private final String hint;
 
     private OptionException(String kafkaClass, String message, boolean grammar, String hint) {
-        super(message, null, false, false);
+        super(message, hint, null);
         this.kafkaClass = kafkaClass;
         this.grammar = grammar;
-        this.hint = hint;
     }
 
     /** @param meant the similar option, or null */
@@ -60,11 +58,6 @@ public final class OptionException extends RuntimeException {
     /** Whether the command line cannot be read at all, as against an option that cannot be used. */
     public boolean isAboutGrammar() {
         return grammar;
-    }
-
-    /** What its user can do about it, or null. */
-    public String hint() {
-        return hint;
     }
 
     /** The name Apache's tools print for this mistake in log lines. */

@@ -1,13 +1,13 @@
 package io.barnabas.tools;
 
 /** A failure as a log line shows it: the name and text that Apache's tools print, and no stack trace. */
-public final class ShownFailure extends RuntimeException {
+public final class ShownFailure extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     private final String shown;
 
     private ShownFailure(String shown) {
-        super(shown, null, false, false);
+        super(shown);
         this.shown = shown;
     }
 

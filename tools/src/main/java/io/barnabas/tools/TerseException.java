@@ -1,10 +1,8 @@
 package io.barnabas.tools;
 
 /** An error that a command reports in its own words, without the name of an exception. */
-public final class TerseException extends RuntimeException {
+public final class TerseException extends CommandFailure {
     private static final long serialVersionUID = 1L;
-
-    private final String hint;
 
     public TerseException(String message) {
         this(message, null, null);
@@ -20,12 +18,6 @@ public final class TerseException extends RuntimeException {
      * @param cause the cluster's error, or null
      */
     public TerseException(String message, String hint, Throwable cause) {
-        super(message, cause, false, false);
-        this.hint = hint;
-    }
-
-    /** Advice for the user, or null. */
-    public String hint() {
-        return hint;
+        super(message, hint, cause);
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.tools;
 
 /** A user's mistake, reported in Apache's words: the name of its exception, then the text. */
-public final class ToolException extends RuntimeException {
+public final class ToolException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     private static final String INVALID_CONFIGURATION = "org.apache.kafka.common.errors.InvalidConfigurationException";
@@ -10,7 +10,7 @@ public final class ToolException extends RuntimeException {
     private final String kafkaClass;
 
     public ToolException(String kafkaClass, String message) {
-        super(message, null, false, false);
+        super(message);
         this.kafkaClass = kafkaClass;
     }
 

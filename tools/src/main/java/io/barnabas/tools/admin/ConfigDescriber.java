@@ -7,6 +7,7 @@ import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.DescribeConfigsOptions;
 import io.barnabas.common.Node;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.CommandFailure;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,11 +22,11 @@ final class ConfigDescriber {
     private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
 
     /** The broker with the requested settings does not exist. */
-    static final class MissingBrokerException extends RuntimeException {
+    static final class MissingBrokerException extends CommandFailure {
         private static final long serialVersionUID = 1L;
 
         MissingBrokerException(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 

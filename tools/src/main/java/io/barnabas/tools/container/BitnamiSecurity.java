@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ final class BitnamiSecurity {
         List<String> passwords = new ArrayList<>(
                 Arrays.asList(variables.get("KAFKA_CLIENT_PASSWORDS", "bitnami").split(LIST)));
         if (names.size() != passwords.size()) {
-            throw new ContainerException(
+            throw new TerseException(
                     "KAFKA_CLIENT_USERS and KAFKA_CLIENT_PASSWORDS must have the same number of entries.");
         }
         String own = "";
@@ -131,7 +132,7 @@ final class BitnamiSecurity {
         try {
             return Files.readString(file).strip() + "\n";
         } catch (IOException e) {
-            throw new ContainerException("A listener uses TLS, but " + file + " cannot be read. Mount it there.");
+            throw new TerseException("A listener uses TLS, but " + file + " cannot be read. Mount it there.");
         }
     }
 
@@ -144,7 +145,7 @@ final class BitnamiSecurity {
                             + "\" password=\"" + variables.get("KAFKA_ZOOKEEPER_PASSWORD", "") + "\";\n};\n");
         }
         if (variables.get("KAFKA_ZOOKEEPER_PROTOCOL", "").endsWith("SSL")) {
-            throw new ContainerException("KAFKA_ZOOKEEPER_PROTOCOL=SSL is not supported. "
+            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=SSL is not supported. "
                     + "Set KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE and the settings beside it instead.");
         }
     }

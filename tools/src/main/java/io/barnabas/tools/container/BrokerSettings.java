@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ final class BrokerSettings {
             try {
                 settings.put(setting, Files.readString(secrets.resolve(file)).strip());
             } catch (IOException e) {
-                throw new ContainerException(
+                throw new TerseException(
                         variable + " is " + file + ", but " + secrets.resolve(file) + " cannot be read.");
             }
         }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public final class ConfigureContainer {
     public static void main(String[] args) {
         try {
             new ConfigureContainer(Path.of(args[0]), Path.of(args[1]), System.getenv(), System.out::println).run();
-        } catch (ContainerException e) {
+        } catch (TerseException e) {
             System.err.println(e.getMessage());
             System.exit(1);
         }
@@ -62,7 +63,7 @@ public final class ConfigureContainer {
                 case "schema-registry" -> writeRegistry();
                 case "connect" -> writeConnect();
                 default ->
-                    throw new ContainerException("BARNABAS_ROLE is '" + role
+                    throw new TerseException("BARNABAS_ROLE is '" + role
                             + "'. It can be broker, zookeeper, schema-registry or connect.");
             }
             writeLog4j();

@@ -2,6 +2,7 @@ package io.barnabas.tools.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ record Container(Path root, Consumer<String> log) {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.write(file, text.getBytes(UTF_8));
         } catch (IOException e) {
-            throw new ContainerException("The file " + file + " cannot be written (" + e + "). "
+            throw new TerseException("The file " + file + " cannot be written (" + e + "). "
                     + "Start the container as its default user, or mount a writable folder there.");
         }
     }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,8 +28,7 @@ final class KRaftQuorum {
                         text.substring(at + 1, colon),
                         Integer.parseInt(text.substring(colon + 1)));
             } catch (NumberFormatException | StringIndexOutOfBoundsException e) {
-                throw new ContainerException(
-                        "'" + text + "' is no controller. Controllers are written as id@host:port.");
+                throw new TerseException("'" + text + "' is no controller. Controllers are written as id@host:port.");
             }
         }
     }
@@ -65,7 +65,7 @@ final class KRaftQuorum {
                 return i + 1;
             }
         }
-        throw new ContainerException(
+        throw new TerseException(
                 "Node " + node + " with the host name " + hostName + " is a controller, but the list of "
                         + "controllers does not have it. Correct KAFKA_NODE_ID or KAFKA_CONTROLLER_QUORUM_VOTERS.");
     }

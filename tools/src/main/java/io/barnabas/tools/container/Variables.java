@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class Variables {
 
     private final Map<String, String> values = new TreeMap<>();
 
-    /** @throws ContainerException if the file that a variable names cannot be read */
+    /** @throws TerseException if the file that a variable names cannot be read */
     Variables(Map<String, String> environment) {
         environment.forEach((name, value) -> {
             if (!SERVICE_LINK.matcher(name + "=" + value).matches()) {
@@ -38,7 +39,7 @@ final class Variables {
         try {
             return Files.readString(Path.of(file)).strip();
         } catch (IOException e) {
-            throw new ContainerException(name + " is " + file + ", but this file cannot be read.");
+            throw new TerseException(name + " is " + file + ", but this file cannot be read.");
         }
     }
 

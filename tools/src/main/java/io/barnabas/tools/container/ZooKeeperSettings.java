@@ -2,6 +2,7 @@ package io.barnabas.tools.container;
 
 import static java.util.Map.entry;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ final class ZooKeeperSettings {
     private void add(String variable, String value) {
         boolean yes = value.equals("yes");
         if (UNSUPPORTED.matcher(variable).matches() && (yes || value.equals("true"))) {
-            throw new ContainerException(
+            throw new TerseException(
                     "ZOO_" + variable + " is not supported. Mount a complete configuration as /conf/zoo.cfg instead.");
         }
         if (!NO_SETTING.matcher(variable).matches()) {
@@ -179,7 +180,7 @@ final class ZooKeeperSettings {
             settings.put("server." + number, addressAndPort[0]);
         }
         if (!settings.containsKey("server." + id)) {
-            throw new ContainerException(
+            throw new TerseException(
                     "The id of this ZooKeeper server is " + id + ", but its list of servers does not have it: " + list);
         }
         joinEnsemble(id);
@@ -201,8 +202,7 @@ final class ZooKeeperSettings {
         String[] users = variables.get("ZOO_SERVER_USERS", "").split("[;,\\s]+");
         String[] passwords = variables.get("ZOO_SERVER_PASSWORDS", "").split("[;,\\s]+");
         if (users.length != passwords.length) {
-            throw new ContainerException(
-                    "ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS must have the same number of entries.");
+            throw new TerseException("ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS must have the same number of entries.");
         }
         StringBuilder jaas =
                 new StringBuilder("Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required");

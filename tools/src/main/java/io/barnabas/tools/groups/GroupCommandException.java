@@ -2,10 +2,11 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.Tool;
 
 /** A failure of the whole command, in the words of Apache's: how it wraps exceptions in exceptions shows in them. */
-final class GroupCommandException extends RuntimeException {
+final class GroupCommandException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     private static final String EXECUTION = "java.util.concurrent.ExecutionException: ";
@@ -13,12 +14,10 @@ final class GroupCommandException extends RuntimeException {
     private static final String RUNTIME = "java.lang.RuntimeException: ";
 
     private final String firstLine;
-    private final String hint;
 
     private GroupCommandException(String message, String firstLine, Throwable cause, String hint) {
-        super(message, cause, false, false);
+        super(message, hint, cause);
         this.firstLine = firstLine;
-        this.hint = hint;
     }
 
     /**
@@ -79,10 +78,5 @@ final class GroupCommandException extends RuntimeException {
     /** The first line of the stack trace that Apache's command prints. */
     String firstLine() {
         return firstLine;
-    }
-
-    /** Advice for the user; null if the cause is sufficient or there is none. */
-    String hint() {
-        return hint;
     }
 }

@@ -6,6 +6,7 @@ import io.barnabas.clients.admin.ReplicaLogDirInfo;
 import io.barnabas.clients.admin.TopicPartitionReplica;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;
@@ -142,11 +143,11 @@ final class FolderMoves {
     }
 
     /** A broker would not move a replica. */
-    static final class FolderRefusedException extends RuntimeException {
+    static final class FolderRefusedException extends CommandFailure {
         private static final long serialVersionUID = 1L;
 
         FolderRefusedException(TopicPartitionReplica replica, Throwable cause) {
-            super("Failed to alter dir for " + replica, cause, false, false);
+            super("Failed to alter dir for " + replica, hintFor(cause), cause);
         }
 
         /** In the words of Apache's command. */
@@ -154,12 +155,12 @@ final class FolderMoves {
             return new ToolException("org.apache.kafka.server.common.AdminCommandFailedException", getMessage());
         }
 
-        String hint() {
-            boolean unknown = getCause() instanceof ApiException api && api.error() == Errors.LOG_DIR_NOT_FOUND;
+        private static String hintFor(Throwable cause) {
+            boolean unknown = cause instanceof ApiException api && api.error() == Errors.LOG_DIR_NOT_FOUND;
             return unknown
                     ? "\"log_dirs\" takes the absolute paths in log.dirs of that broker; kafka-log-dirs.sh --describe"
                             + " shows them."
-                    : getCause().getMessage();
+                    : cause.getMessage();
         }
     }
 }

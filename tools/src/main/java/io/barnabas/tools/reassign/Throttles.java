@@ -6,6 +6,7 @@ import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.PartitionReassignment;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -167,16 +168,15 @@ final class Throttles {
     }
 
     /** Brokers whose settings cannot be changed because they do not run. */
-    static final class MissingBrokersException extends RuntimeException {
+    static final class MissingBrokersException extends CommandFailure {
         private static final long serialVersionUID = 1L;
 
-        private final String hint;
-
         MissingBrokersException(Set<Integer> brokers) {
-            super("Timed out waiting for a node assignment. Call: incrementalAlterConfigs", null, false, false);
-            this.hint =
+            super(
+                    "Timed out waiting for a node assignment. Call: incrementalAlterConfigs",
                     "not running: " + brokers + ". Start them and run the command again, or leave throttles alone with"
-                            + " --preserve-throttles.";
+                            + " --preserve-throttles.",
+                    null);
         }
 
         /** What Apache's command ends with, by the name of its exception. */
@@ -184,10 +184,6 @@ final class Throttles {
             return new ToolException(
                     "java.util.concurrent.ExecutionException",
                     "org.apache.kafka.common.errors.TimeoutException: " + getMessage());
-        }
-
-        String hint() {
-            return hint;
         }
     }
 }

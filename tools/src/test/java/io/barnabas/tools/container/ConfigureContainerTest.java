@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -148,7 +149,7 @@ class ConfigureContainerTest {
                 .map(variable -> variable.split("=", 2))
                 .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
 
-        ContainerException failure = assertThrows(ContainerException.class, () -> configure(environment));
+        TerseException failure = assertThrows(TerseException.class, () -> configure(environment));
 
         assertTrue(failure.getMessage().startsWith(message), failure.getMessage());
     }
