@@ -72,7 +72,7 @@ final class BrokerRegistry {
      * @param listener called on the store's thread with the epoch of a registration that disappeared before its session
      *     ended
      */
-    void onVanished(LongConsumer listener) {
+    void setVanishedListener(LongConsumer listener) {
         onVanished = listener;
     }
 

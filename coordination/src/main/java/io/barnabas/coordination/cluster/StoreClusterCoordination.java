@@ -82,7 +82,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         this.registry = new BrokerRegistry(store, environment, timer);
         this.topicAdmin = new StoreTopicAdmin(store, environment, topicAdminConfig);
         this.configStore = new StoreConfigStore(store, environment.time());
-        registry.onVanished(this::onRegistrationRemoved);
+        registry.setVanishedListener(this::onRegistrationRemoved);
         store.addSessionStateListener(new Sessions());
         await(Futures.createMissing(store, PersistentZNodes.paths()));
     }

@@ -9,7 +9,7 @@ import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.metrics.JmxReporter;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.quota.QuotaMetrics;
-import io.barnabas.server.request.RequestLog;
+import io.barnabas.server.request.RequestLogger;
 import io.barnabas.server.request.RequestMetrics;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.request.SlowRequestLogger;
@@ -44,7 +44,7 @@ final class Monitoring {
 
     /** Counts all requests, and logs them as configured. */
     RequestObserver observer(KafkaConfig config, Time time) {
-        RequestObserver all = requests.and(new RequestLog(LoggerFactory.getLogger(RequestLog.LOGGER)));
+        RequestObserver all = requests.and(new RequestLogger(LoggerFactory.getLogger(RequestLogger.LOGGER)));
         long slowMs = config.getLong(BarnabasConfigs.SLOW_REQUEST_MS);
         if (slowMs == 0) {
             return all;

@@ -67,7 +67,7 @@ final class AdminCall {
     }
 
     /** What to do when the connection to the broker is lost, instead of asking the same broker again. */
-    AdminCall onLost(Consumer<ApiException> newOnLost) {
+    AdminCall setLostHandler(Consumer<ApiException> newOnLost) {
         onLost = newOnLost;
         return this;
     }

@@ -189,7 +189,7 @@ final class CoordinatorCalls {
                                 failAll(groups, attempt, failure);
                             }
                         })
-                .onLost(failure -> lookUpAgain(groups, attempt, failure));
+                .setLostHandler(failure -> lookUpAgain(groups, attempt, failure));
     }
 
     /** The outcomes, those settled for now that lead to another question, which is asked. */

@@ -59,7 +59,7 @@ public final class SimNetwork {
     public void listen(SimProcess process, Acceptor acceptor) {
         Listening now = new Listening(process, acceptor);
         listening.put(process.node(), now);
-        process.onEnd(() -> {
+        process.addEndListener(() -> {
             listening.remove(process.node(), now);
             for (SimConnection connection : List.copyOf(connections)) {
                 if (connection.serverNode() == process.node()) {

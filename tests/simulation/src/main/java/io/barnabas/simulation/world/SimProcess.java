@@ -33,7 +33,7 @@ public final class SimProcess {
     }
 
     /** Runs when the process ends for any reason, because the kernel closes its sockets. */
-    public void onEnd(Runnable action) {
+    public void addEndListener(Runnable action) {
         onEnd.add(action);
     }
 

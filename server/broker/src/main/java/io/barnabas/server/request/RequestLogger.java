@@ -14,7 +14,7 @@ import org.slf4j.Logger;
  * Logs every request in the format of Apache Kafka 3.9: one line of JSON with the request, its response and its times, but
  * without secrets. It logs all requests at DEBUG. Those in a deprecated version are logged at INFO.
  */
-public final class RequestLog implements RequestObserver {
+public final class RequestLogger implements RequestObserver {
     /** Apache Kafka's name of the logger. */
     public static final String LOGGER = "kafka.request.logger";
 
@@ -23,7 +23,7 @@ public final class RequestLog implements RequestObserver {
     private final Logger log;
 
     /** @param log gets the lines; usually the logger {@link #LOGGER} */
-    public RequestLog(Logger log) {
+    public RequestLogger(Logger log) {
         this.log = log;
     }
 

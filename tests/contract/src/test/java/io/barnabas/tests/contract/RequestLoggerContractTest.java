@@ -19,7 +19,7 @@ import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.request.LoggableMessage;
-import io.barnabas.server.request.RequestLog;
+import io.barnabas.server.request.RequestLogger;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import scala.Option;
 
 /** Compares our request log with Apache Kafka's, secrets aside. */
-class RequestLogContractTest {
+class RequestLoggerContractTest {
     private static final long SEED = Long.getLong("barnabas.seed", System.nanoTime());
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 10);
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -160,7 +160,7 @@ class RequestLogContractTest {
         List<String> lines = new ArrayList<>();
 
         // When
-        new RequestLog(logger("DEBUG", lines))
+        new RequestLogger(logger("DEBUG", lines))
                 .onEnd(new Ended(context(ApiKeys.METADATA, version), request, response, 25));
 
         // Then
@@ -214,7 +214,7 @@ class RequestLogContractTest {
     void shouldLogDeprecatedVersionsAtInfo() {
         // Given
         List<String> lines = new ArrayList<>();
-        RequestLog log = new RequestLog(logger("INFO", lines));
+        RequestLogger log = new RequestLogger(logger("INFO", lines));
 
         // When
         log.onEnd(new Ended(context(ApiKeys.FETCH, (short) 3), new FetchRequestData(), null, 0));
@@ -289,7 +289,7 @@ class RequestLogContractTest {
                 "clientInformation",
                 new ClientInformation("apache-kafka-java", "3.9.2"));
         return (RequestContext) Proxy.newProxyInstance(
-                RequestLogContractTest.class.getClassLoader(),
+                RequestLoggerContractTest.class.getClassLoader(),
                 new Class<?>[] {RequestContext.class},
                 (proxy, method, arguments) -> answers.get(method.getName()));
     }
@@ -297,7 +297,7 @@ class RequestLogContractTest {
     /** A logger of that level, DEBUG or INFO, which collects its lines. */
     private static Logger logger(String level, List<String> lines) {
         return (Logger) Proxy.newProxyInstance(
-                RequestLogContractTest.class.getClassLoader(),
+                RequestLoggerContractTest.class.getClassLoader(),
                 new Class<?>[] {Logger.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "isInfoEnabled" -> true;
