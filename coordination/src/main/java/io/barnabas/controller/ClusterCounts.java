@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the controller knows of the cluster, in numbers.
+ * The controller's counts of brokers, topics and partitions.
  *
  * @param brokers live brokers
  * @param topics all topics, also those that are being deleted

@@ -1,6 +1,6 @@
 /**
- * What the cluster agrees on, as immutable records: brokers, assignments, leaders and in-sync replicas, configuration
- * entities, blocks of producer ids. No thread, clock, randomness, file, socket or ZooKeeper ever enters here; how a
- * record is written down is the business of {@code io.barnabas.coordination.znode}.
+ * The cluster's metadata as immutable records: brokers, assignments, leaders and in-sync replicas, configuration
+ * entities, blocks of producer ids. This package uses no threads, clocks, randomness, files, sockets or ZooKeeper.
+ * {@code io.barnabas.coordination.znode} serializes the records.
  */
 package io.barnabas.metadata;

@@ -137,8 +137,8 @@ final class Connections {
             case UNKNOWN_HOST -> "that host name cannot be resolved from here";
             case REFUSED -> "nothing listens there";
             case NO_ANSWER -> "nothing answers there";
-            case CLOSED -> "whoever is there hangs up";
-            case NOT_KAFKA -> "whoever is there does not speak Kafka's protocol";
+            case CLOSED -> "the server closed the connection";
+            case NOT_KAFKA -> "the server does not use Kafka's protocol";
         };
     }
 

@@ -87,7 +87,7 @@ public final class DirectConnection implements Closeable {
      * Asks for the node's API versions. This must be the first request, because {@link #ask} needs the answer.
      *
      * @return those of Fetch that it shares with this client: a broker has some, a controller has none
-     * @throws EOFException when the node hangs up
+     * @throws EOFException when the node closes the connection
      * @throws SchemaException when it answers, but not this
      */
     public VersionRange negotiate() throws IOException {
@@ -108,7 +108,7 @@ public final class DirectConnection implements Closeable {
      * Sends a request in the newest version that both sides support.
      *
      * @param into an empty answer to read into
-     * @throws EOFException when the node hangs up
+     * @throws EOFException when the node closes the connection
      * @throws io.barnabas.common.protocol.ApiException UNSUPPORTED_VERSION when there is no common version
      */
     public <T extends ApiMessage> T ask(ApiKeys api, ApiMessage request, T into) throws IOException {

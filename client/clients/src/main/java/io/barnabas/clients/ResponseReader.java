@@ -27,8 +27,8 @@ final class ResponseReader {
         ResponseHeader header =
                 ResponseHeader.read(reader, request.toResponseHeader().headerVersion());
         if (header.correlationId() != request.correlationId()) {
-            throw new SchemaException("A response bears correlation id " + header.correlationId() + " where "
-                    + request.correlationId() + " was due");
+            throw new SchemaException("The response has correlation id " + header.correlationId() + ", but "
+                    + request.correlationId() + " was expected");
         }
         return reader;
     }

@@ -3,7 +3,7 @@ package io.barnabas.schema;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which older schemas of a subject a new one must be compatible with, and in which direction. */
+/** Selects the older schemas of a subject that a new schema must be compatible with, and the direction. */
 public enum CompatibilityLevel {
     NONE(false, false, false),
     BACKWARD(true, false, false),

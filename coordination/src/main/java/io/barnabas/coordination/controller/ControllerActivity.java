@@ -3,7 +3,10 @@ package io.barnabas.coordination.controller;
 import io.barnabas.controller.ControllerEvent;
 import java.util.Map;
 
-/** What the controller is doing, as Apache Kafka's {@code ControllerState} and {@code ControllerStats} show it. */
+/**
+ * The current activity of the controller, as Apache Kafka's {@code ControllerState} and {@code ControllerStats} show
+ * it.
+ */
 enum ControllerActivity {
     IDLE(0, ""),
     CONTROLLER_CHANGE(1, "ControllerChange"),

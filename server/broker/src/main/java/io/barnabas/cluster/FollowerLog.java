@@ -7,11 +7,11 @@ import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 
 /**
- * A partition's log while this broker follows in one leader epoch: takes what the leader has, and gives up what the
- * leader has not (KIP-101, KIP-279, KIP-595).
+ * A partition's log while this broker is a follower in one leader epoch. It appends the leader's records. It truncates
+ * records that diverge from the leader's log (KIP-101, KIP-279, KIP-595).
  *
- * <p>Call {@link #isCurrent} before a method that changes the log, on the same turn of the partition. Data of a former
- * leader must not change the log.
+ * <p>Call {@link #isCurrent} before a method that changes the log, in the same event of the partition's owner. Data of
+ * a former leader must not change the log.
  */
 public final class FollowerLog {
     private final Partition partition;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From the configuration to the broker's tie to its cluster. */
+/** Connects the broker to ZooKeeper, and reads the dynamic broker configuration that is stored there. */
 final class BrokerCoordination {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
 

@@ -13,10 +13,10 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The outside world of a {@link Broker}. A simulation provides deterministic versions.
+ * The external dependencies of a {@link Broker}. A simulation provides deterministic versions.
  *
- * @param coordination its tie to the cluster
- * @param links its ways to other brokers
+ * @param coordination its access to the cluster's metadata and controller
+ * @param links its connections to other brokers
  * @param logs its disks
  * @param executors its threads
  * @param time its clock
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param schemaIds the ids that a schema registry knows
  * @param authorizer decides what clients may do
  * @param observer sees every request
- * @param metrics what its components count
+ * @param metrics the registry for the metrics of its components
  */
 public record BrokerPorts(
         ClusterCoordination coordination,

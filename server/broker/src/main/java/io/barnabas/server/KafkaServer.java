@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One broker: every part made and joined by hand, started in order and stopped in the reverse. Startup that fails leaves
- * nothing open once {@link #shutdown} has run.
+ * Creates and connects the components of one broker. It starts them in order and stops them in reverse order. After a
+ * failed startup, {@link #shutdown} closes everything that was opened.
  */
 public final class KafkaServer {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
@@ -97,9 +97,9 @@ public final class KafkaServer {
     }
 
     /**
-     * Starts; returns when clients are served.
+     * Starts the broker. Returns when the broker serves clients.
      *
-     * @throws StartupException when it cannot, for a reason the operator can mend
+     * @throws StartupException if the broker cannot start for a reason that the operator can fix
      */
     public void startup() {
         lifecycle.lock();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** From the listeners of the configuration to what is bound and what is announced. */
+/** Derives the socket server's settings and the advertised endpoints from the listener configuration. */
 final class Listeners {
     /** Apache's default of {@code socket.send.buffer.bytes}, which most files in use repeat. */
     private static final int DEFAULT_SEND_BUFFER_BYTES = 100 * 1024;

@@ -1,6 +1,6 @@
 package io.barnabas.server;
 
-/** The broker cannot start for a reason its operator can mend; the message is one line with cause and cure. */
+/** The broker cannot start for a reason that the operator can fix. The one-line message gives the cause and the fix. */
 public final class StartupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

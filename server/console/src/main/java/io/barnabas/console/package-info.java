@@ -1,2 +1,2 @@
-/** What a broker serves by HTTP, put together. Nothing here is loaded unless {@code barnabas.http.listener} is set. */
+/** Assembles the HTTP endpoints of a broker. Nothing here is loaded unless {@code barnabas.http.listener} is set. */
 package io.barnabas.console;

@@ -1,7 +1,7 @@
 package io.barnabas.http;
 
 /**
- * What the clients of a server may take.
+ * The limits on the resources that the clients of a server can use.
  *
  * @param connections beyond them, the connection that was used least recently is closed
  * @param contentBytes the largest content of a request

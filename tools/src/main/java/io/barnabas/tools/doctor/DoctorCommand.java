@@ -150,9 +150,9 @@ public final class DoctorCommand extends Tool {
 
     private String summary(int failed, int warned) {
         if (failed > 0) {
-            return "Start with the first FAIL: what follows it may only be its consequence.";
+            return "Start with the first FAIL. It may be the cause of the later failures.";
         }
-        String all = warned > 0 ? "Clients can work; see the warnings above." : "Everything looked at is well.";
+        String all = warned > 0 ? "Clients can work; see the warnings above." : "All checks passed.";
         return options.has("round-trip") ? all : all + " --round-trip also writes a record and reads it back.";
     }
 }

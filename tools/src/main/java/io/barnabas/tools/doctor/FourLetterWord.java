@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** ZooKeeper's way of being asked how it is: four letters, and it answers in text and hangs up. */
+/** Sends a four-letter command to ZooKeeper. ZooKeeper answers in text and closes the connection. */
 final class FourLetterWord {
     private static final int MAX_ANSWER_BYTES = 16 * 1024;
 

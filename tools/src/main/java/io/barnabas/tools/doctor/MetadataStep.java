@@ -54,8 +54,8 @@ final class MetadataStep implements Step {
     static Finding judge(MetadataResponseData cluster) {
         if (cluster.brokers().isEmpty()) {
             return Finding.fail(
-                    "the broker knows of no broker, not even of itself",
-                    "No controller has told it anything: does it reach ZooKeeper (zookeeper.connect)?"
+                    "the broker's metadata lists no brokers",
+                    "It has no metadata from a controller. Check that it can reach ZooKeeper (zookeeper.connect)."
                             + " Look for ZooKeeper in its log (logs/server.log).");
         }
         List<String> advice = new ArrayList<>();

@@ -34,13 +34,13 @@ final class ProtocolStep implements Step {
             VersionRange fetch = connection.negotiate();
             return fetch.isEmpty()
                     ? Finding.fail(
-                            server + " speaks Kafka's protocol, but serves no Fetch that is known here",
-                            "Is it the listener of a KRaft controller? Clients need a broker's.")
+                            server + " speaks Kafka's protocol, but supports no Fetch version that this tool knows",
+                            "Is it the listener of a KRaft controller? Clients need the listener of a broker.")
                     : Finding.ok(server + " speaks Kafka's protocol (Fetch up to version " + fetch.max() + ")");
         } catch (SocketTimeoutException e) {
             return stranger(server, "takes connections but does not answer", address, timeoutMs);
         } catch (IOException e) {
-            return stranger(server, "hangs up when it is spoken to in Kafka's protocol", address, timeoutMs);
+            return stranger(server, "closed the connection after a Kafka request", address, timeoutMs);
         } catch (SchemaException e) {
             return stranger(server, "answers, but not in Kafka's protocol", address, timeoutMs);
         }

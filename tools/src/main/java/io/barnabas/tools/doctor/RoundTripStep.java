@@ -92,7 +92,7 @@ final class RoundTripStep implements Step {
                         "a record was written to " + written.partition() + " at offset " + written.offset()
                                 + ", but did not come back within " + timeoutMs + " ms",
                         "Look at the partition: kafka-topics.sh --describe --topic " + topic
-                                + ". Without enough in-sync replicas nobody may read what is new.");
+                                + ". Consumers cannot read new records while too few replicas are in sync.");
             }
             return Finding.ok("a record was written in " + millis(startNs, writtenNs) + " ms and read back in "
                     + millis(writtenNs, System.nanoTime()) + " ms");

@@ -66,13 +66,13 @@ final class ZooKeeperStep implements Step {
     static void judge(Server server, String answer, List<String> seen, List<String> advice) {
         if (answer == null) {
             seen.add(server + " takes connections but does not answer 'srvr' as ZooKeeper does");
-            advice.add("Is it ZooKeeper that has this port? A broker's is another (9092).");
+            advice.add("Check that this is ZooKeeper's port (usually 2181), not a broker's (usually 9092).");
         } else if (answer.contains(MODE)) {
             seen.add(server + " is ZooKeeper " + upTo(after(answer, VERSION), '-') + ", " + after(answer, MODE));
         } else if (answer.contains("not executed because it is not in the whitelist")) {
-            seen.add(server + " is ZooKeeper; it keeps its state to itself (4lw.commands.whitelist)");
+            seen.add(server + " is ZooKeeper, but its 'srvr' command is disabled (4lw.commands.whitelist)");
         } else if (answer.contains("not currently serving requests")) {
-            seen.add(server + " is ZooKeeper, but serves nobody");
+            seen.add(server + " is ZooKeeper, but it is not serving requests");
             advice.add("Its ensemble has no majority: start the other ZooKeeper servers, and check server.N in"
                     + " zookeeper.properties and the myid files.");
         } else {

@@ -57,7 +57,7 @@ class StepsTest {
         List<String> advice = new ArrayList<>();
         ZooKeeperStep.judge(
                 new Server("h", 2181), "This ZooKeeper instance is not currently serving requests\n", seen, advice);
-        assertEquals(List.of("h:2181 is ZooKeeper, but serves nobody"), seen);
+        assertEquals(List.of("h:2181 is ZooKeeper, but it is not serving requests"), seen);
         assertTrue(advice.get(0).contains("no majority"), advice.toString());
     }
 

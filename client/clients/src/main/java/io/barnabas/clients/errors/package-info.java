@@ -1,5 +1,5 @@
 /**
- * What the clients throw, under the names Kafka's clients use, each carrying its {@link
- * io.barnabas.common.protocol.Errors}. Never enters: deciding what to do about a failure.
+ * The exceptions of the clients, with the names that Kafka's clients use. Each has its {@link
+ * io.barnabas.common.protocol.Errors}. This package does not decide how to handle a failure.
  */
 package io.barnabas.clients.errors;

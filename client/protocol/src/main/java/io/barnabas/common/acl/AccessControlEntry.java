@@ -1,7 +1,7 @@
 package io.barnabas.common.acl;
 
 /**
- * What one principal may or may not do.
+ * A rule that allows or denies an operation for one principal.
  *
  * @param principal {@code Type:name}, or {@link #EVERYBODY}
  * @param host the client's address as text, or {@link #ANY_HOST}

@@ -1,7 +1,7 @@
 package io.barnabas.common.acl;
 
 /**
- * What ACLs say about one operation of a client.
+ * The result of checking one operation of a client against the ACLs.
  *
  * @param outcome the decision
  * @param acl the ACL that decides; null if none applies

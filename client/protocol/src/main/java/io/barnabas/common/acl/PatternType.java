@@ -1,6 +1,6 @@
 package io.barnabas.common.acl;
 
-/** How the name in an ACL selects resources (KIP-290), with its number in Kafka's protocol. */
+/** The rule by which the name in an ACL matches resources (KIP-290), with its number in Kafka's protocol. */
 public enum PatternType {
     /** A number that this release does not know. */
     UNKNOWN,

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a value is called, as in Apache Kafka's MBeans: {@code kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=orders}.
+ * The name of a metric, as in Apache Kafka's MBeans:
+ * {@code kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=orders}.
  *
  * @param domain the part of the software, such as {@code kafka.server}
  * @param type the component

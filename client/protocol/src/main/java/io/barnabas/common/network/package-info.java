@@ -1,11 +1,10 @@
 /**
- * What servers and clients share about the wire below the messages: length-prefixed frames, the memory they take, and
- * the transport of Netty.
+ * The network code that servers and clients share: length-prefixed frames, their memory, and the Netty transport.
  *
  * <p>A frame is a 4-byte big-endian length and that many bytes. {@link io.barnabas.common.network.FrameAccumulator}
  * cuts them out of a stream; its buffer grows with the bytes that have arrived, never with the length a peer announces.
  *
- * <p>What never enters this room: messages and their versions ({@code common.protocol}), connections (the
- * broker's and the clients' own).
+ * <p>This package contains neither messages ({@code common.protocol}) nor connections. The broker and the clients have
+ * their own connection classes.
  */
 package io.barnabas.common.network;

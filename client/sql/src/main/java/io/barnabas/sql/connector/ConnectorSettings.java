@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * How queries reach the cluster and how much they read.
+ * The connection settings of queries, and the range of records that they read.
  *
  * @param client settings of Kafka's clients, with the bootstrap servers
  * @param registry settings of the schema registry's client

@@ -16,7 +16,7 @@ import org.apache.flink.table.types.DataType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/** What a record has besides its value. */
+/** The columns for the parts of a record other than its value. */
 public enum RecordColumn {
     KEY("_key", DataTypes.STRING(), record -> text(record.key())),
     PARTITION("_partition", DataTypes.INT(), ConsumerRecord::partition),

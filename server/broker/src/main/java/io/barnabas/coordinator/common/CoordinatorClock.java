@@ -9,8 +9,8 @@ public interface CoordinatorClock {
     long elapsedMs();
 
     /**
-     * Requests a call of {@link CoordinatorPartition#onAlarm} on the shard's turn, as soon as {@link #elapsedMs} has
-     * reached this time. It replaces the previous request. An additional call is harmless.
+     * Requests a call of {@link CoordinatorPartition#onAlarm} in an event of the partition's owner, as soon as
+     * {@link #elapsedMs} has reached this time. It replaces the previous request. An additional call is harmless.
      */
     void setAlarm(long elapsedMs);
 }

@@ -3,7 +3,10 @@ package io.barnabas.coordinator.common;
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
 
-/** The partition in which a shard's records lie, as the runtime needs it. Called on the shard's turn only. */
+/**
+ * The partition in which a shard's records lie, as the runtime needs it. Called only in events of the partition's
+ * owner.
+ */
 public interface CoordinatorLog {
     /**
      * Appends records in one batch.

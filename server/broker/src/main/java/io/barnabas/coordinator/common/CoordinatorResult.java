@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  * appended before is committed. If the outcome can no longer be known because the leadership was lost or the time is
  * up, it calls {@code onFailed} instead.
  *
- * <p>Exactly one of the two is called, once, on the shard's turn. It may change the shard's state and answer requests.
+ * <p>Exactly one of the two is called, once, in an event of the partition's owner. It may change the shard's state and
+ * answer requests.
  *
  * @param records to be appended, in order; may be empty
  * @param producer in whose transaction; null for records that count as soon as they are appended

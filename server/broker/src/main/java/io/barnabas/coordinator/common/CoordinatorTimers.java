@@ -16,7 +16,7 @@ final class CoordinatorTimers implements CoordinatorTimer {
     /** Nothing is set. */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** A timer never happens within the turn that sets it. */
+    /** A timer never fires within the event that sets it. */
     private static final long MIN_DELAY_MS = 1;
 
     /** The number of cancelled timers that may stay in the queue, in addition to one for each active timer. */

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 
 /** Deletes expired offsets, offsets of deleted topics, and groups that have nothing left. */
 final class OffsetCleanup {
-    /** Tombstones written by one event; the rest follow in the next ones, so that others get their turn. */
+    /** The most tombstones that one event writes. Later events write the rest, so that other events can run. */
     static final int MAX_TOMBSTONES_PER_TURN = 1_000;
 
     private final StoredGroups stored;

@@ -3,7 +3,7 @@ package io.barnabas.coordinator.transaction;
 import io.barnabas.common.TopicPartition;
 import java.util.List;
 
-/** Sends the markers of one term of a shard. It is called on the shard's turn and never blocks. */
+/** Sends the markers of one term of a shard. It is called in an event of the partition's owner and never blocks. */
 public interface TransactionMarkers {
     /**
      * Writes the marker to these partitions. It retries until the marker is written or no longer necessary. It reports

@@ -266,7 +266,7 @@ final class BrokerRules {
         }
     }
 
-    /** A broker on ZooKeeper has no KRaft controllers, except on the way to them. */
+    /** A broker on ZooKeeper has no KRaft controllers, except during a migration to KRaft. */
     private static void throwIfControllersMissingOrStray(KafkaConfig config) {
         String migration = "zookeeper.metadata.migration.enable";
         String names = config.getString("controller.listener.names");

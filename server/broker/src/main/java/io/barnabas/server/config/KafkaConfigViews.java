@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Fills the records that parts of the broker take from the keys they stand for. */
+/** Builds the configuration records of the broker's components from a {@link KafkaConfig}. */
 final class KafkaConfigViews {
     private KafkaConfigViews() {}
 

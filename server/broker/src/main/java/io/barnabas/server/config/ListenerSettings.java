@@ -41,7 +41,7 @@ public final class ListenerSettings {
         return config.originals().containsKey(prefix + key);
     }
 
-    /** Whether OAUTHBEARER accepts tokens that nobody has signed. */
+    /** Whether OAUTHBEARER accepts unsigned tokens. */
     public boolean allowsUnsignedTokens() {
         return config.getBoolean(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS);
     }

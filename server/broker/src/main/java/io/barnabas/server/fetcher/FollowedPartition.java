@@ -13,7 +13,8 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 
 /**
  * A partition that follows a leader in one epoch. It belongs to its fetcher's loop. While it begins or applies an
- * answer, it belongs to the partition's turn. It is also the event on that turn, which saves an allocation per answer.
+ * answer, it belongs to the partition's owner. It is also the event that the owner runs, which saves an allocation per
+ * answer.
  *
  * <pre>
  *   TRUNCATING -- the leader said where its epoch ends --&gt; FETCHING &lt;--&gt; SEEKING_END, SEEKING_START (out of range)
@@ -35,7 +36,7 @@ final class FollowedPartition implements Runnable {
         STOPPED
     }
 
-    /** The next work on the partition's turn. */
+    /** The work of the next event that the partition's owner runs. */
     private enum Task {
         BEGIN,
         APPEND,
@@ -155,12 +156,12 @@ final class FollowedPartition implements Runnable {
         return released;
     }
 
-    /** Reads the log's position on the partition's turn, and adds the partition to its fetcher. */
+    /** Reads the log's position in an event of the partition's owner, and adds the partition to its fetcher. */
     void begin() {
         owned.executeAlways(this);
     }
 
-    /** Hands an answer without an error to the partition's turn; {@link ReplicaFetcher#onApplied} follows. */
+    /** Hands an answer without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */
     void append(PartitionData data) {
         answer = data;
         hand(isDiverging(data) ? Task.DIVERGENCE : Task.APPEND);
@@ -205,7 +206,7 @@ final class FollowedPartition implements Runnable {
         noteLag(data, fetchOffset);
     }
 
-    /** On the partition's turn. */
+    /** Runs as an event of the partition's owner. */
     @Override
     public void run() {
         Task current = task;

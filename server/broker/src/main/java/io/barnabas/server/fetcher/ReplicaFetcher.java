@@ -27,9 +27,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Replicates partitions from one leader: it sends a request, applies the response, and sends the next one. It runs on
- * its link's loop. The appends run there too unless another thread has the partition's turn, so that a response is
- * normally processed without a hand-off. {@link #add}, {@link #remove}, {@link #wake} and {@link #close} may be called
- * from any thread.
+ * its link's loop. The appends run there too unless another thread is running the partition's events, so that a
+ * response is normally processed without a hand-off. {@link #add}, {@link #remove}, {@link #wake} and {@link #close}
+ * may be called from any thread.
  *
  * <pre>
  *   IDLE -- something is wanted --&gt; ASKING (Fetch, or a question before it) -- answer --&gt; APPLYING -- all applied --&gt; IDLE
@@ -392,7 +392,7 @@ final class ReplicaFetcher {
         touched.clear();
     }
 
-    /** After a turn of the partition: what it needs next. */
+    /** Decides the partition's next step after its owner has run the event. */
     private void settle(FollowedPartition partition) {
         RuntimeException failure = partition.takeFailure();
         log.truncated(partition);

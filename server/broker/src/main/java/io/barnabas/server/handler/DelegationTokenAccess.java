@@ -16,7 +16,7 @@ final class DelegationTokenAccess {
     }
 
     /**
-     * Checks the connection. A client must prove who it is, and a token must not be the way to more tokens.
+     * Checks the connection. The client must be authenticated. It must not use a token to obtain more tokens.
      *
      * @throws ApiException if the connection must not be used for delegation tokens
      */

@@ -8,7 +8,7 @@ final class ExclusiveTasks {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean taken;
 
-    /** Begins the work now, or when it is its turn. It has to call {@link #end} once. */
+    /** Begins the work now, or after the earlier work has ended. The work has to call {@link #end} once. */
     void begin(Runnable work) {
         synchronized (this) {
             if (taken) {

@@ -1,8 +1,8 @@
 package io.barnabas.server.handler;
 
 /**
- * What the quotas of a client allow one request. If the client exceeds a quota, its response leaves at once and says for
- * how long its next request has to wait (KIP-219). Safe for any thread.
+ * Applies the quotas of a client to one request. If the client exceeds a quota, the broker sends the response at once.
+ * The response contains the throttle time for the next request (KIP-219). This type is thread-safe.
  */
 public interface RequestQuota {
     /** For a client without quotas. */

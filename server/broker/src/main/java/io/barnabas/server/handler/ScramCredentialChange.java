@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a request does to the SCRAM credentials of one user, with Apache's checks, errors and messages. */
+/** The change that a request makes to the SCRAM credentials of one user, with Apache's checks, errors and messages. */
 final class ScramCredentialChange {
     private final String user;
     /** The new credentials; empty for those to be deleted. */

@@ -1,5 +1,5 @@
 /**
- * What the broker counts, and JMX as one of its readers. Components register their values in
- * {@link io.barnabas.common.metrics.Metrics} themselves. Values of partitions are calculated when somebody reads them.
+ * The broker's metrics and their export to JMX. Components register their values in
+ * {@link io.barnabas.common.metrics.Metrics} themselves. Values of partitions are calculated when they are read.
  */
 package io.barnabas.server.metrics;

@@ -125,7 +125,7 @@ final class BoundListeners {
                 startAccepting(again);
             }
         } catch (SocketServerBindException e) {
-            LOG.error("{} A listener is closed after a failed change: {}", logPrefix, e.getMessage());
+            LOG.error("{} Could not reopen a listener after a failed change: {}", logPrefix, e.getMessage());
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
  * very many small requests gets the same time as the others.
  */
 final class FrameReceiveAllocator implements RecvByteBufAllocator {
-    /** Requests after which a connection's turn on its event loop ends. */
+    /** The number of requests after which a connection stops reading in one iteration of its event loop. */
     static final int MAX_REQUESTS_PER_TURN = 64;
 
     private static final int MIN_BYTES = 512;
@@ -38,12 +38,12 @@ final class FrameReceiveAllocator implements RecvByteBufAllocator {
         return allocator;
     }
 
-    /** A request of this turn has begun. */
+    /** Counts a request that has begun in this iteration. */
     void onRequest() {
         requests++;
     }
 
-    /** The turn is over: the next one reads less if this one brought too many requests. */
+    /** Ends the iteration. The next one reads less if this one read too many requests. */
     void onTurnEnd() {
         if (requests > MAX_REQUESTS_PER_TURN) {
             limitBytes = Math.max(MIN_BYTES, limitBytes / 2);

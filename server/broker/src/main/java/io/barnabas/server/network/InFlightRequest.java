@@ -308,7 +308,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     public void fail(Throwable cause) {
         ApiMessage answer = errorResponse(cause);
         if (answer == null) {
-            end(null, describe() + " failed, and there is no response to say so");
+            end(null, describe() + " failed, and no error response is available for it");
         } else {
             end(answer, null);
         }

@@ -73,7 +73,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         return channel.localAddress() != null && channel.localAddress().equals(channel.remoteAddress());
     }
 
-    /** Sends; what is sent in one turn of the event loop leaves together. */
+    /** Sends a request. The requests of one iteration of the event loop are flushed together. */
     void send(PendingRequest request) {
         if (held == null) {
             write(request);
@@ -206,7 +206,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         try {
             if (request == null) {
                 throw new SchemaException(
-                        "An answer of " + frame.readableBytes() + " bytes came that nobody asked for");
+                        "Received a response of " + frame.readableBytes() + " bytes, but no request is in flight");
             }
             response = decode(frame, request.header());
             keep = request.api() == ApiKeys.FETCH;
@@ -234,8 +234,8 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         ResponseHeader header =
                 ResponseHeader.read(reader, request.toResponseHeader().headerVersion());
         if (header.correlationId() != request.correlationId()) {
-            throw new SchemaException("An answer bears correlation id " + header.correlationId() + " where "
-                    + request.correlationId() + " was due");
+            throw new SchemaException("The response has correlation id " + header.correlationId() + ", but "
+                    + request.correlationId() + " was expected");
         }
         ApiMessage response = ApiMessages.newResponse(request.api());
         response.read(reader, request.apiVersion());

@@ -20,7 +20,7 @@ final class MeasuredIoHandler implements IoHandler, IoHandlerContext {
     private volatile boolean started;
     /** Since when the thread may be waiting; 0 while it runs tasks. */
     private volatile long waitsSinceNs;
-    /** Of the current turn. */
+    /** The context of the current iteration of the event loop. */
     private IoHandlerContext context;
 
     private long workedNs;
@@ -30,7 +30,7 @@ final class MeasuredIoHandler implements IoHandler, IoHandlerContext {
         this.time = time;
     }
 
-    /** Begins to measure. The thread counts as waiting until its next turn. */
+    /** Begins to measure. The thread counts as waiting until its next iteration. */
     void start() {
         waitsSinceNs = time.nanoseconds();
         started = true;

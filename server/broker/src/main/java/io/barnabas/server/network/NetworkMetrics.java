@@ -79,7 +79,7 @@ public final class NetworkMetrics {
         return new ConnectionMetrics(byLoop.get(loop).ofListeners.get(listener));
     }
 
-    /** Shows the values. Call it once, and only if somebody reads them. */
+    /** Registers the metrics. Call it once, and only if the metrics have a reader. */
     public synchronized void register(Metrics metrics) {
         registry = metrics;
         idleTime.start(metrics);

@@ -28,7 +28,7 @@ final class AppendQueue implements Runnable {
     }
 
     /**
-     * Adds an append. It runs at the end of this turn, together with those that wait already.
+     * Adds an append. It runs at the end of this iteration of the event loop, together with those that wait already.
      *
      * @param turnEnd runs what it is given after the connections that are ready now
      * @return false when too many wait; the append is dropped then
@@ -43,14 +43,14 @@ final class AppendQueue implements Runnable {
             try {
                 turnEnd.execute(() -> hosted.executeAlways(this));
             } catch (RejectedExecutionException e) {
-                // The network threads end: this turn is the last one.
+                // The network threads are stopping, so this iteration is the last one.
                 hosted.executeAlways(this);
             }
         }
         return true;
     }
 
-    /** Appends what waits, up to a size. On the partition's turn. */
+    /** Appends what waits, up to a size. Runs as an event of the partition's owner. */
     @Override
     public void run() {
         int counted = size.get();

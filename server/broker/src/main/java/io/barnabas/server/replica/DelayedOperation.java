@@ -68,7 +68,7 @@ abstract class DelayedOperation implements WaitList.Waiter {
                     onComplete();
                 });
             } catch (RejectedExecutionException e) {
-                LOG.debug("Nobody is left to be answered: the socket server is shut down");
+                LOG.debug("Dropping a delayed response because the socket server is shut down");
             }
         }
     }

@@ -69,12 +69,12 @@ final class HostedPartition implements OwnedPartition {
         return appends;
     }
 
-    /** Appends waiting for transaction coordinators. On the partition's turn. */
+    /** Appends waiting for transaction coordinators. Used only in events of the partition's owner. */
     PendingVerifications verifications() {
         return verifications;
     }
 
-    /** Appends waiting for a schema registry. On the partition's turn. */
+    /** Appends waiting for a schema registry. Used only in events of the partition's owner. */
     PendingSchemas schemas() {
         return schemas;
     }
@@ -126,7 +126,7 @@ final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** The log has grown. On the partition's turn. */
+    /** The log has grown. Runs as an event of the partition's owner. */
     void onLogEnd() {
         logEndWaits.onChange();
     }
@@ -139,7 +139,7 @@ final class HostedPartition implements OwnedPartition {
         deleteWaits.onChange();
     }
 
-    /** The role is another one, or the same in other terms. On the partition's turn. */
+    /** Reports a change of the role or its state. Runs as an event of the partition's owner. */
     void tellRole() {
         verifications.onRoleChange();
         if (listener == null) {
@@ -155,7 +155,7 @@ final class HostedPartition implements OwnedPartition {
 
     /**
      * The high watermark has moved. Requests with acks=all may be complete, and consumers may see more records. Called
-     * by the code that moved it, on the partition's turn.
+     * by the code that moved it, in an event of the partition's owner.
      */
     @Override
     public void onHighWatermark() {
@@ -166,7 +166,7 @@ final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** The in-sync set is another one, and with it what decides on acks=all. On the partition's turn. */
+    /** The ISR has changed, which can affect requests with acks=all. Runs as an event of the partition's owner. */
     void onIsrChange() {
         onHighWatermark();
     }
@@ -181,7 +181,10 @@ final class HostedPartition implements OwnedPartition {
         owner.executeAlways(event);
     }
 
-    /** A marker was appended that ends before {@code endOffset}. On the partition's turn, before the watermark moves on. */
+    /**
+     * A marker was appended that ends before {@code endOffset}. Runs as an event of the partition's owner, before the
+     * watermark moves on.
+     */
     void onTransactionMarker(long producerId, short producerEpoch, boolean committed, long endOffset) {
         if (listener != null) {
             listener.onTransactionMarker(this, producerId, producerEpoch, committed, endOffset);

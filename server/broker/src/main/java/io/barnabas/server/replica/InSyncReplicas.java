@@ -6,7 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
 import java.util.List;
 
-/** The way to have in-sync sets changed: the leader proposes, the controller disposes (AlterPartition, KIP-497). */
+/** Sends a leader's ISR changes to the controller, which accepts or rejects them (AlterPartition, KIP-497). */
 public interface InSyncReplicas {
     /**
      * A leader's proposal.
@@ -39,6 +39,6 @@ public interface InSyncReplicas {
         void onVerdict(Errors error, LeaderAndIsr state);
     }
 
-    /** Proposes; retried until the controller has answered. Proposals made close together travel together. */
+    /** Sends the proposal, and retries until the controller answers. Proposals close in time share a request. */
     void propose(Proposal proposal, Verdict verdict);
 }

@@ -119,7 +119,7 @@ final class IsrManager {
         hosted.deleteWaits().onChange();
     }
 
-    /** On the partition's turn. */
+    /** Runs as an event of the partition's owner. */
     private void submit(HostedPartition hosted, IsrProposal proposal) {
         if (!(hosted.partition().state() instanceof Leader leader)) {
             return;

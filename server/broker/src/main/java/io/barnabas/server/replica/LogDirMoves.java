@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves replicas between this broker's log directories (KIP-113), a piece at a time: read on the background's thread,
- * written on the partition's turn, the last piece and the exchange of the two logs in one turn.
+ * Moves replicas between this broker's log directories (KIP-113), one piece at a time. A background thread reads each
+ * piece. An event of the partition's owner writes it. A single event writes the last piece and swaps the two logs.
  */
 final class LogDirMoves {
     private static final long NO_ROOM_PAUSE_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaAlterLogDirsManager");
     private static final int PIECE_BYTES = 1024 * 1024;
-    /** Pieces that may be copied in one turn to catch up with a log that is being written to. */
+    /** Pieces that may be copied in one event to catch up with a log that is being written to. */
     private static final int LAST_PIECES = 8;
 
     private static final int LAST_PIECE_BYTES = 64 * 1024;
@@ -72,8 +72,8 @@ final class LogDirMoves {
     }
 
     /**
-     * Begins to move a replica, calls its move off when it is to stay where it is, or notes where a replica is to be
-     * created that is not there yet. May touch the disk.
+     * Starts to move a replica, or cancels its move if the target is its current directory. For a replica that does not
+     * exist yet, it records the directory. May access the disk.
      *
      * @param hosted the replica; null when there is none
      */

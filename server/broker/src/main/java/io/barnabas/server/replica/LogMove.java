@@ -5,21 +5,22 @@ import io.barnabas.common.record.MemoryRecords;
 /** The move of a partition's log to another log directory (KIP-113). */
 interface LogMove {
     /**
-     * Reads what is to be copied next. May wait for the disk: not on the partition's turn.
+     * Reads the next data to copy. It may wait for the disk, so it must not run as an event of the partition's owner.
      *
      * @return empty when nothing is left just now
      */
     MemoryRecords read(int maxBytes);
 
     /**
-     * Copies what was read; does nothing when the log was truncated in the meantime. On the partition's turn.
+     * Copies what was read; does nothing when the log was truncated in the meantime. Runs as an event of the
+     * partition's owner.
      *
      * @return bytes copied
      */
     int append(MemoryRecords records);
 
     /**
-     * Puts the copy in the place of the log when it holds all of it. On the partition's turn.
+     * Puts the copy in the place of the log when it holds all of it. Runs as an event of the partition's owner.
      *
      * @return whether it did
      */

@@ -10,11 +10,11 @@ import io.barnabas.storage.producer.VerificationGuard;
  * events run one at a time.
  */
 public interface OwnedPartition {
-    /** The partition; it is changed on its turn only. */
+    /** The partition. Only events of its owner may change it. */
     Partition partition();
 
     /**
-     * Runs the event on the partition's turn: now, or behind those already accepted.
+     * Submits the event to the partition's owner. It runs now, or after the events already accepted.
      *
      * @return false when too many wait; the event is dropped then and never runs
      */
@@ -23,10 +23,13 @@ public interface OwnedPartition {
     /** As {@link #execute}, but without the limit: for events that are few and must not be lost. */
     void executeAlways(Runnable event);
 
-    /** Called after the high watermark has moved. Waiting requests check again. On the partition's turn. */
+    /**
+     * Called after the high watermark has moved. Waiting requests check again. Runs as an event of the partition's
+     * owner.
+     */
     void onHighWatermark();
 
-    /** Called after records were copied from the leader. On the partition's turn. */
+    /** Called after records were copied from the leader. Runs as an event of the partition's owner. */
     default void onReplicated(int bytes) {}
 
     /** As {@link #append(MemoryRecords, short, VerificationGuard)}, for records that no transaction is verified for. */
@@ -35,8 +38,8 @@ public interface OwnedPartition {
     }
 
     /**
-     * Appends a coordinator's records like those of a producer, and notifies followers and fetches. Called on the
-     * partition's turn.
+     * Appends a coordinator's records like those of a producer, and notifies followers and fetches. Called in an event
+     * of the partition's owner.
      *
      * @param guard from the log's {@code startVerification}, for records that begin a transaction; null where nothing is
      *     verified

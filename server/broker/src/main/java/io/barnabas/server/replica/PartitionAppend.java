@@ -103,22 +103,25 @@ public final class PartitionAppend {
     }
 
     /**
-     * Whether the append has to wait for a schema registry, which then continues it, or was refused. On the partition's
-     * turn.
+     * Whether the append has to wait for a schema registry, which then continues it, or was refused. Runs as an event
+     * of the partition's owner.
      */
     boolean isValidatedFirst() {
         SchemaIds schemaIds = operation.schemaIds();
         return schemaIds != null && hosted.schemas().takes(this, schemaIds);
     }
 
-    /** The schemas of the records exist. On the partition's turn. */
+    /** The schemas of the records exist. Runs as an event of the partition's owner. */
     void appendValidated() {
         if (!isVerifiedFirst()) {
             appendAll(hosted, List.of(this));
         }
     }
 
-    /** Whether the append has to wait for a transaction coordinator, which then continues it. On the partition's turn. */
+    /**
+     * Whether the append has to wait for a transaction coordinator, which then continues it. Runs as an event of the
+     * partition's owner.
+     */
     boolean isVerifiedFirst() {
         if (check() == null) {
             return false;
@@ -132,13 +135,13 @@ public final class PartitionAppend {
         }
     }
 
-    /** The coordinator has agreed. On the partition's turn. */
+    /** The coordinator has agreed. Runs as an event of the partition's owner. */
     void appendVerified(VerificationGuard verified) {
         guard = verified;
         appendAll(hosted, List.of(this));
     }
 
-    /** The records will not be appended. On the partition's turn. */
+    /** The records will not be appended. Runs as an event of the partition's owner. */
     void refuseAndFinish(ApiException reason) {
         error = reason.error();
         failure = reason;
@@ -151,7 +154,7 @@ public final class PartitionAppend {
         return operation.check();
     }
 
-    /** Appends batches that came together; each has its own outcome. On the partition's turn. */
+    /** Appends batches that came together; each has its own outcome. Runs as an event of the partition's owner. */
     static void appendAll(HostedPartition hosted, List<PartitionAppend> group) {
         if (group.isEmpty()) {
             return;

@@ -1,6 +1,9 @@
 package io.barnabas.server.replica;
 
-/** A component that keeps its own state for each partition of one topic. It is called on the partition's turn. */
+/**
+ * A component that keeps its own state for each partition of one topic. It is called in an event of the partition's
+ * owner.
+ */
 public interface PartitionListener {
     /**
      * This broker leads. Also called when a new leader epoch or in-sync set does not change that.

@@ -89,13 +89,13 @@ public interface PartitionLogs {
         return Errors.LOG_DIR_NOT_FOUND;
     }
 
-    /** Where the log of a partition is to be created that has none yet. */
+    /** Sets the directory in which to create the log of a partition that has no log yet. */
     default void prefer(TopicPartition topicPartition, String directory) {}
 
     /**
      * Begins a copy of a log in another directory. It replaces an earlier copy.
      *
-     * @param onMoved receives the copy when it takes the place of the log; on the partition's turn
+     * @param onMoved receives the copy when it takes the place of the log, in an event of the partition's owner
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR, LOG_DIR_NOT_FOUND
      */
     default LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {

@@ -22,7 +22,7 @@ public final class PartitionOwner {
     /** Events that may wait behind the one at work; each holds at most one request, whose memory is bounded apart. */
     public static final int MAX_WAITING_EVENTS = 10_000;
 
-    /** How long a thread runs waiting events before the executor continues. Shorter turns cost throughput. */
+    /** How long a thread runs waiting events before the executor continues. A lower limit costs throughput. */
     static final long MAX_TURN_NS = 20_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionOwner.class);

@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Appends with unknown schema ids wait here while the schema registry is asked. Later batches of the same connection wait
- * behind them, to keep their order. Other producers continue. All methods are called on the partition's turn.
+ * behind them, to keep their order. Other producers continue. All methods are called in an event of the partition's
+ * owner.
  */
 final class PendingSchemas {
     /** Appends that may wait for a partition. Their memory is bounded apart, and the registry's answers in time. */

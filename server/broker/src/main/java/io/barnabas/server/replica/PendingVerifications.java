@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * Appends that would begin a transaction in a partition wait here while its coordinator is asked (KIP-890 part 1).
  * Later batches of the same producer wait behind the first one, to keep their order. Other producers continue. All
- * methods are called on the partition's turn.
+ * methods are called in an event of the partition's owner.
  */
 final class PendingVerifications {
     /** Appends that may wait for one producer; clients have 5 requests under way, and their memory is bounded apart. */

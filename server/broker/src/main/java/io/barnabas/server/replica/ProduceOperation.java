@@ -93,14 +93,14 @@ public abstract class ProduceOperation {
     }
 
     /**
-     * Runs a task at the end of this turn of the event loop. With acks=0 that is too late: a producer may request the
-     * log's end on the same connection, and has no other way to learn that its records are written.
+     * Runs a task at the end of this iteration of the event loop. With acks=0 that is too late: a producer may request
+     * the log's end on the same connection, and has no other way to learn that its records are written.
      */
     Executor turnEnd() {
         return requiredAcks == 0 ? Runnable::run : loop;
     }
 
-    /** The records of one partition were appended. On the partition's turn. */
+    /** The records of one partition were appended. Runs as an event of the partition's owner. */
     void onAppended(HostedPartition hosted, LogAppendInfo info) {
         // Nothing more to do for a producer's records.
     }

@@ -16,7 +16,7 @@ public final class LoggableMessage {
     public static final String HIDDEN = "[hidden]";
 
     /**
-     * Fields that let their reader log in as somebody else: SASL tokens, the HMACs of delegation tokens, and SCRAM
+     * Fields that let their reader log in as another user: SASL tokens, the HMACs of delegation tokens, and SCRAM
      * credentials. An envelope contains another request.
      */
     private static final Set<String> SECRETS =

@@ -1,2 +1,2 @@
-/** What surrounds the handling of a request: the quotas of its client, metrics, and logs without secrets. */
+/** Support for request handling: client quotas, metrics, and request logs without secrets. */
 package io.barnabas.server.request;

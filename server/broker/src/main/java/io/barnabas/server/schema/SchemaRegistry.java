@@ -132,7 +132,7 @@ public final class SchemaRegistry implements SchemaIds {
         }
     }
 
-    /** Nobody waits for the answer any more: the registry was too slow for those before it. */
+    /** Whether no caller waits for the answer any more, because earlier lookups in the registry took too long. */
     private synchronized boolean isTooLate(int id) {
         Question question = questions.get(id);
         return question.answer.isDone() && (question.next == null || question.next.isDone());

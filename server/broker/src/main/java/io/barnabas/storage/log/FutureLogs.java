@@ -44,7 +44,7 @@ final class FutureLogs {
         return logs.values();
     }
 
-    /** Where a log is to be created that is not there yet. */
+    /** Sets the directory for a log that does not exist yet. */
     void prefer(TopicPartition tp, LogDir dir) {
         preferred.put(tp, dir);
     }

@@ -119,7 +119,7 @@ public final class LogDir implements AutoCloseable {
         }
     }
 
-    /** Notes that the disk failed, or is full, and returns what the caller is to throw. */
+    /** Records that the disk has failed or is full. Returns the exception that the caller must throw. */
     public ApiException failed(String what, IOException cause) {
         if (space.isBehind(cause)) {
             LOG.debug("{}; no room in log directory {}", what, path, cause);
@@ -129,13 +129,13 @@ public final class LogDir implements AutoCloseable {
         // An interrupt closes the channel that the thread uses. The disk is not at fault.
         if (!(cause instanceof ClosedByInterruptException) && offline.compareAndSet(false, true)) {
             LOG.error("{}; log directory {} is taken offline: {}", what, path, cause.toString());
-            LOG.debug("Where {} failed", path, cause);
+            LOG.debug("Stack trace of the failure in log directory {}", path, cause);
             onFailure.accept(this);
         }
         return new ApiException(Errors.KAFKA_STORAGE_ERROR, what + " in dir " + path, cause);
     }
 
-    /** Gives {@code .lock} back. */
+    /** Releases {@code .lock}. */
     @Override
     public synchronized void close() throws IOException {
         if (lockChannel != null) {

@@ -400,7 +400,7 @@ public final class LogManager implements AutoCloseable {
         return future;
     }
 
-    /** Logs that are to take the place of others. */
+    /** The future logs, which will replace current logs. */
     public Collection<UnifiedLog> futureLogs() {
         return futureLogs.all();
     }

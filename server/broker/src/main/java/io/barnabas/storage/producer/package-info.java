@@ -1,9 +1,9 @@
 /**
- * What a partition remembers of its idempotent and transactional producers (KIP-98): the last batches and epoch of
- * each, its ongoing transactions, and the snapshot files that spare recovery a reading of the whole log.
+ * The state that a partition keeps for its idempotent and transactional producers (KIP-98): the last batches and epoch
+ * of each, its ongoing transactions, and the snapshot files that let recovery avoid reading the whole log.
  *
- * <p>{@link io.barnabas.storage.producer.ProducerStateManager} is deterministic: it decides without changing anything,
- * and {@code replay} is what changes it. {@link io.barnabas.storage.producer.ProducerSnapshots} is where files are.
- * Never in here: the log, the coordinator of transactions.
+ * <p>{@link io.barnabas.storage.producer.ProducerStateManager} is deterministic: its checks change nothing, and
+ * {@code replay} updates the state. {@link io.barnabas.storage.producer.ProducerSnapshots} manages the files. This
+ * package contains neither the log nor the transaction coordinator.
  */
 package io.barnabas.storage.producer;

@@ -20,8 +20,8 @@ import io.barnabas.common.record.compression.BufferSupplier;
  * decompressed through one window and not kept. A batch is accepted as a whole or refused with an {@link ApiException}.
  * Its bytes change only after every check has passed.
  *
- * <p>The checks do not depend on the offsets of the batch, so they run before the partition's turn. {@link
- * ValidatedRecords#assignOffsets} does the short rest.
+ * <p>The checks do not depend on the offsets of the batch, so they run before the append is submitted to the
+ * partition's owner. {@link ValidatedRecords#assignOffsets} does the remaining work.
  *
  * <p>One check is stricter than Kafka 3.9: offset deltas must be 0, 1, 2, ... in uncompressed batches too, and a
  * compressed batch that breaks this is refused instead of rewritten.

@@ -1,6 +1,6 @@
 /**
- * What a topic accepts: the checks a batch passes before it may be appended, and the few header fields the broker sets
- * then. Deterministic; the time is handed in. Never in here: the log, files, producer state
+ * Validates a batch before it is appended, and sets the header fields that the broker assigns. The code is
+ * deterministic: the caller passes the time. This package does not contain the log, files or producer state
  * ({@code io.barnabas.storage.producer}).
  */
 package io.barnabas.storage.validation;

@@ -101,7 +101,7 @@ public final class ActionPages {
                     user);
         }
         String title = oneLine(plan.title());
-        LOG.info("{} at {} begins in the console: {}", user.principal(), user.clientAddress(), title);
+        LOG.info("{} at {} started a change in the console: {}", user.principal(), user.clientAddress(), title);
         List<String> problems;
         try {
             problems = plan.change().apply(user);
@@ -109,9 +109,9 @@ public final class ActionPages {
             problems = List.of(e.getMessage());
         }
         if (problems.isEmpty()) {
-            LOG.info("Done: {}", title);
+            LOG.info("The change is complete: {}", title);
         } else {
-            LOG.warn("Not everything worked: {}. {}", title, oneLine(problems.get(0)));
+            LOG.warn("The change failed fully or in part: {}. First error: {}", title, oneLine(problems.get(0)));
         }
         return render(
                 new Step(

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * How long requests of one API took in the last minutes.
+ * The latency of the requests of one API in the last minutes.
  *
  * @param api its name, such as {@code Produce}
  * @param perSecond requests

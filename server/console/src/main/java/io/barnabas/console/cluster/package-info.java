@@ -1,2 +1,2 @@
-/** What the console reads from the brokers of the cluster, by Kafka's protocol. */
+/** Reads the console's data from the brokers of the cluster with Kafka's protocol. */
 package io.barnabas.console.cluster;

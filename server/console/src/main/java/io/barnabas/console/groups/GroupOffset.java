@@ -3,7 +3,7 @@ package io.barnabas.console.groups;
 import io.barnabas.common.TopicPartition;
 
 /**
- * How far a consumer group is in a partition.
+ * The committed offset and the lag of a consumer group in a partition.
  *
  * @param committed the offset of the next message that it will read
  * @param lag the messages after that; {@link #UNKNOWN} if the leader of the partition has not answered

@@ -1,6 +1,6 @@
 package io.barnabas.console.history;
 
-/** What the history has values of. */
+/** A quantity that the history records. */
 public enum Measure {
     MESSAGES("New messages per second, all topics", "", ""),
     LAG("Lag of all consumer groups, messages", "", ""),

@@ -1,2 +1,2 @@
-/** What the cluster did in the last hours, and the graphs of it. */
+/** The history of the cluster's metrics in the last hours, and its graphs. */
 package io.barnabas.console.history;

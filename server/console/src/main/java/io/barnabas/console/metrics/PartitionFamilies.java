@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
 
 /**
- * What each partition of this broker has: the values of Apache Kafka's MBeans, and, from its leader only, those of the separate
- * Kafka exporter.
+ * The metric families of this broker's partitions. Each partition has the values of Apache Kafka's MBeans. Its leader
+ * also reports the values of the separate Kafka exporter.
  */
 final class PartitionFamilies {
     /** With more partitions, a broker has series only for those in trouble, unless the request asks for all. */

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** What the broker's components have registered. */
+/** The metric families for the metrics that the broker's components have registered. */
 final class RegistryFamilies {
     /** The quantiles of Apache Kafka's MBeans, as the JMX exporter writes them. */
     private static final List<String> QUANTILES = List.of("0.50", "0.75", "0.95", "0.98", "0.99", "0.999");

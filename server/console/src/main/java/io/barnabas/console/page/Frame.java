@@ -3,11 +3,11 @@ package io.barnabas.console.page;
 import io.barnabas.console.access.User;
 
 /**
- * What surrounds the content of every page.
+ * The data for the layout around the content of every page.
  *
  * @param title of the page
  * @param section the entry of the navigation that the page belongs to
- * @param user who looks at it
+ * @param user the user who views the page
  * @param brokerId the broker that has made it
  */
 public record Frame(String title, Section section, User user, int brokerId) {}

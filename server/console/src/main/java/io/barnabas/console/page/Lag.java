@@ -3,7 +3,7 @@ package io.barnabas.console.page;
 import io.barnabas.console.groups.GroupOffset;
 import java.util.Collection;
 
-/** How far a group is behind in several partitions, as text. */
+/** Formats the lag of a group in several partitions as text. */
 final class Lag {
     private Lag() {}
 

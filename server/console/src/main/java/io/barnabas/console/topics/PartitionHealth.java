@@ -5,9 +5,9 @@ import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.metadata.TopicImage;
 
 /**
- * How many partitions of a topic need attention.
+ * The numbers of leaderless and under-replicated partitions of a topic.
  *
- * @param leaderless partitions that nobody can read or write
+ * @param leaderless partitions without a leader, which clients cannot read or write
  * @param underReplicated other partitions that have a replica that is not in sync
  */
 public record PartitionHealth(int leaderless, int underReplicated) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a server stores of a password. The password cannot be computed from it, but whoever has it can pretend to be the
- * server, so it is a secret.
+ * The credential that a server stores instead of a password. The password cannot be computed from it. It is still a
+ * secret, because an attacker who has it can impersonate the server.
  *
  * @param iterations rounds of the hash that a client computes for each login
  */

@@ -4,7 +4,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
 
 /**
- * Where keys or trusted certificates are. All parts can be null.
+ * The settings of a key store or trust store. All parts can be null.
  *
  * @param type {@code JKS}, {@code PKCS12}, {@code PEM} or another type of the JDK
  * @param location file

@@ -347,7 +347,7 @@ public final class ClassicGroup implements Group {
         return false;
     }
 
-    /** Counts on: with members the generation is to be assigned, without it is empty. */
+    /** Increments the generation. A group with members then waits for its assignment. Otherwise it becomes empty. */
     void startNextGeneration(long nowMs) {
         generation++;
         protocolName = members.isEmpty() ? null : selectProtocol();

@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Between a group and its record. */
+/** Converts a classic group to its record in the offsets topic, and restores members from that record. */
 final class GroupMetadata {
     private static final byte[] NO_BYTES = new byte[0];
 
     private GroupMetadata() {}
 
-    /** The group with the assignment it has. */
+    /** Returns the record of the group with its current assignment. */
     static CoordinatorRecord record(ClassicGroup group) {
         return record(group, Map.of());
     }
 
-    /** The group with a new assignment, by member id; who is not in it keeps what it has. */
+    /** Returns the record of the group with new assignments by member id. Other members keep their assignments. */
     static CoordinatorRecord record(ClassicGroup group, Map<String, byte[]> assignment) {
         List<MemberMetadata> members = new ArrayList<>(group.size());
         for (ClassicGroupMember member : group.members()) {

@@ -4,7 +4,7 @@ import io.barnabas.coordinator.group.offsets.OffsetRetention.Basis;
 
 /**
  * A group as its offsets, its deletion and ListGroups see it. The protocol between the members and the coordinator is
- * the implementation's own business.
+ * internal to the implementation.
  */
 public interface Group {
     String id();

@@ -3,7 +3,7 @@ package io.barnabas.coordinator.group.common;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.function.Consumer;
 
-/** The timers of groups and members by name, each an event with a turn of its own. */
+/** The timers of groups and members by name. Each timer runs as a separate event. */
 public final class GroupTimers {
     private final CoordinatorTimer timer;
 
@@ -51,7 +51,7 @@ public final class GroupTimers {
         return "session " + group.id().length() + " " + group.id() + " " + memberId;
     }
 
-    /** Continues a long job after other events have had their turn. */
+    /** Continues a long job after other events have run. */
     public void scheduleNext(String job, Consumer<GroupDecision> event) {
         schedule("next " + job, 0, event);
     }

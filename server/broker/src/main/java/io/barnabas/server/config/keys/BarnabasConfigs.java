@@ -51,21 +51,21 @@ public final class BarnabasConfigs {
                             FAILURE_DETECTION_PROBE_INTERVAL_MS,
                             50,
                             LOW,
-                            "Pause between these connections, and for a reported broker to object, milliseconds.")
+                            "Milliseconds between connection probes. A reported broker has as long to object.")
                     .between(1, 60_000),
             int64(
                             LOG_DIR_RESERVED_BYTES,
                             64L * 1024 * 1024,
                             MEDIUM,
-                            "Room on the volume of a log directory that producers' records leave for everything else,"
-                                    + " bytes; at most a tenth of the volume counts. 0: until the volume is full.")
+                            "Free space in bytes that producers cannot use on the volume of a log directory. The"
+                                    + " reserve is at most a tenth of the volume. 0 disables the reserve.")
                     .atLeast(0),
             int64(
                             LOG_DIR_UNFLUSHED_BYTES,
                             64L * 1024 * 1024,
                             LOW,
-                            "Bytes of a log directory above which log.flush.offset.checkpoint.interval.ms has logs"
-                                    + " forced to the device, so that a recovery has little to read.")
+                            "Unflushed bytes in a log directory above which the broker flushes logs to keep recovery"
+                                    + " short. It checks every log.flush.offset.checkpoint.interval.ms.")
                     .atLeast(0),
             int64(
                             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,

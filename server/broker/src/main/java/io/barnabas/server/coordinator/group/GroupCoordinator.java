@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Coordinates the consumer groups whose partition of {@code __consumer_offsets} this broker leads. It never blocks. It
- * calls replies on the thread that has the partition's turn.
+ * calls replies in an event of the partition's owner.
  */
 public final class GroupCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.coordinator.group.GroupCoordinator");

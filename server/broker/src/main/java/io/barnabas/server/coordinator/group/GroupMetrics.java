@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Publishes how many groups and offsets this coordinator has. The groups belong to the turns of their partitions, so
- * they are counted there. A reader does not wait for a partition that is busy: it gets the last known number.
+ * Publishes how many groups and offsets this coordinator has. Only events of a partition's owner may access its groups,
+ * so such an event counts them. A reader does not wait for a partition that is busy: it gets the last known number.
  */
 final class GroupMetrics {
     /** Many values are read together. They are counted once. */

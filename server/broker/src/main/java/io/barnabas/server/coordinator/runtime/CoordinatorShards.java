@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shards of one coordinator on this broker: one for each partition of its topic that this broker leads, each taking
- * turns with its partition's other events. Any thread may ask; none waits.
+ * The shards of one coordinator on this broker: one for each partition of its topic that this broker leads. The owner
+ * of the partition runs the shard's events in sequence with its other events. Any thread may call this class. No call
+ * blocks.
  */
 public final class CoordinatorShards<S extends CoordinatorShard> implements PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorShards.class);
@@ -71,7 +72,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * Lets an event of the shard of this partition happen, on the partition's turn.
+     * Runs an event of this partition's shard as an event of the partition's owner.
      *
      * @param event decides
      * @param refused called instead: NOT_COORDINATOR when this broker does not lead the partition,
@@ -210,7 +211,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         return new Hosted<>(partition, machine);
     }
 
-    /** Ties the knot between a machine and the alarm it is made with. */
+    /** An alarm callback whose event is set later, because the alarm is created before its state machine. */
     private static final class Alarm implements Runnable {
         private volatile Runnable event;
 
@@ -245,7 +246,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         }
     }
 
-    /** On the loader's thread, which has the shard to itself until the partition's turn takes it over. */
+    /** Runs on the loader's thread. No other thread uses the shard until the partition's owner takes it over. */
     private void load(Load<S> load) {
         long schedulerMs = msSince(load.orderedNs());
         try {
@@ -264,8 +265,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * On the partition's turn: reads the records that were appended after the loader finished. They can only be
-     * transaction markers, and usually there are none.
+     * Runs as an event of the partition's owner. Reads the records that were appended after the loader finished. They
+     * can only be transaction markers, and usually there are none.
      */
     private void finish(Load<S> load, CoordinatorLoader loader, long schedulerMs) {
         CoordinatorLoader.Summary summary;

@@ -7,14 +7,17 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The broker's clock, and one alarm on a scheduler shared by all shards. Set on the shard's turn. */
+/**
+ * The broker's clock, and one alarm on a scheduler shared by all shards. The alarm is set in an event of the
+ * partition's owner.
+ */
 final class ShardAlarm implements CoordinatorClock {
     private final Time time;
     private final ScheduledExecutorService scheduler;
     private final Runnable onAlarm;
     private Future<?> alarm;
 
-    /** @param onAlarm takes the shard's turn; called on the scheduler's thread */
+    /** @param onAlarm submits an event to the partition's owner; called on the scheduler's thread */
     ShardAlarm(Time time, ScheduledExecutorService scheduler, Runnable onAlarm) {
         this.time = time;
         this.scheduler = scheduler;

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Counts what the shards of one kind of coordinator do.
  *
  * @param loadTimesMs how long partitions took to load, milliseconds
- * @param onAppended receives all records that are appended; on the partition's turn
+ * @param onAppended receives all records that are appended, in an event of the partition's owner
  */
 public record ShardMeters(Histogram loadTimesMs, Consumer<List<CoordinatorRecord>> onAppended) {
     /**

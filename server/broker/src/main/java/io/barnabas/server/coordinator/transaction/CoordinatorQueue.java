@@ -181,7 +181,7 @@ final class CoordinatorQueue {
         Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
             LOG.error("AddPartitionsToTxnRequest for node {} returned with error {}.", coordinator, error);
-            // What brokers may do to each other is no business of a producer's.
+            // A producer must not see an authorization failure between brokers.
             Errors told = error == Errors.CLUSTER_AUTHORIZATION_FAILED ? Errors.INVALID_TXN_STATE : error;
             batch.forEach(question -> question.onOutcome(told));
             return;

@@ -16,7 +16,7 @@ enum MarkerErrors {
             case NONE, UNSUPPORTED_FOR_MESSAGE_FORMAT, UNSUPPORTED_VERSION -> DONE;
             case INVALID_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED -> GIVE_UP;
             // Apache's coordinator takes some of the others as a bug and stops sending; a partition that cannot be
-            // written to now may be mended, and until then the transaction must not count as complete.
+            // written to now may recover, and until then the transaction must not count as complete.
             default -> RETRY;
         };
     }

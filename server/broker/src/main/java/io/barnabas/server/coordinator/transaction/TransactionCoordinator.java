@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Coordinates the transactions whose partition of {@code __transaction_state} this broker leads. It never blocks. It
- * calls replies on the thread that has the partition's turn.
+ * calls replies in an event of the partition's owner.
  */
 public final class TransactionCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.coordinator.transaction.TransactionCoordinator");

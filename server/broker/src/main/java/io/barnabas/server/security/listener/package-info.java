@@ -1,2 +1,2 @@
-/** How the connections of listeners and the links to other brokers are protected. */
+/** The security of the connections of listeners and of the links to other brokers. */
 package io.barnabas.server.security.listener;

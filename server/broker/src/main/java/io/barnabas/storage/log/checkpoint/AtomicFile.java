@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A small file that is only ever replaced as a whole. Writers take turns; readers need no lock. */
+/** A small file that is only ever replaced as a whole. Only one writer runs at a time. Readers need no lock. */
 public final class AtomicFile {
     private static final int MAX_BYTES = 256 * 1024 * 1024;
 

@@ -40,7 +40,7 @@ final class CleanerManager {
         /** Whether it is one of them. */
         boolean serves(UnifiedLog log);
 
-        /** Those that are to take the place of others: these are left alone until then. */
+        /** The future logs, which will replace current logs. The cleaner skips those current logs until then. */
         Collection<UnifiedLog> future();
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The work of one cleaner thread, a log at a time. No failure of a log is the end of it. */
+/** Does the work of one cleaner thread, one log at a time. A failure in one log does not stop the thread. */
 final class CleanerThread {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogCleaner");
 
@@ -49,7 +49,7 @@ final class CleanerThread {
         return lastResult;
     }
 
-    /** An error that is no exception has ended the thread. */
+    /** Records that an {@link Error} has ended the thread. */
     void onDeath() {
         dead = true;
     }
