@@ -1,6 +1,7 @@
 """What is done to both products, one round at a time. Each function returns {figure name: value}; lower is better
 except where the name ends in 'per second'."""
 
+import mmap
 import os
 import re
 import subprocess
@@ -56,10 +57,18 @@ def producer_settings(product, acks, linger_ms=20):
             *settings_of(product)]
 
 
+def settle(volume_bytes):
+    """Keeps two costs of the machine out of a round that writes this volume."""
+    # The kernel would write the last round's pages to disk during this one.
+    os.sync()
+    # In a virtual machine, the first use of a page costs more than a broker's work on it. So pages for three replicas
+    # and a margin are used once and freed.
+    mmap.mmap(-1, 4 * volume_bytes, flags=mmap.MAP_PRIVATE | mmap.MAP_POPULATE).close()
+
+
 def produce(product, loader, topic, acks, size, records):
     """Apache's ProducerPerformance, full 16 KiB batches; for both products the same jars and flags."""
-    # What the round before left in the page cache must not be written out at this one's expense.
-    os.sync()
+    settle(records * size)
     before = product.broker.cpu_seconds()
     _, out = timed([*loader.tool("org.apache.kafka.tools.ProducerPerformance", "-Xmx512M"), "--topic", topic,
                     "--num-records", str(records), "--record-size", str(size), "--throughput", "-1",
@@ -89,7 +98,7 @@ class WarmProducer:
 
     def send(self, product, topic, size, records, rate, settings):
         """Returns the producer's figures, and the broker's CPU seconds meanwhile."""
-        os.sync()
+        settle(records * size)
         before = product.broker.cpu_seconds()
         answer = self.process.ask("\t".join([topic, str(size), str(records), str(rate), *settings]))
         return [int(x) for x in answer.split()], product.broker.cpu_seconds() - before
