@@ -17,15 +17,20 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * A consumer group of kafka-clients that reads and commits, whatever happens meanwhile, and holds the cluster to its word:
- * whoever takes a partition over begins at or after the last acknowledged commit, offsets only rise while a partition is
- * owned, and in the end every record was processed.
+ * A consumer group of kafka-clients that reads and commits during faults. It checks that the new owner of a partition
+ * begins at or after the last acknowledged commit, that offsets only rise while a partition is owned, and that every record
+ * is processed in the end.
+ *
+ * <p>There is one exception. If a member closes a connection during a network cut, TCP still delivers its commit when the
+ * network is back. That commit replaces newer ones of the same generation, with Apache's brokers as well. So a new owner may
+ * also begin at exactly the offset of such an abandoned commit.
  */
 public final class SteadyGroup implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -34,11 +39,14 @@ public final class SteadyGroup implements AutoCloseable {
     private final String group;
     private final String topic;
     private final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
+    private final Set<Commit> abandoned = ConcurrentHashMap.newKeySet();
     private final Map<Integer, BitSet> processed = new HashMap<>();
     private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
     private final AtomicInteger commits = new AtomicInteger();
     private final List<Thread> members = new ArrayList<>();
     private volatile boolean stopping;
+
+    private record Commit(TopicPartition partition, long offset) {}
 
     public SteadyGroup(String bootstrap, String group, String topic, int size) {
         this.bootstrap = bootstrap;
@@ -67,17 +75,23 @@ public final class SteadyGroup implements AutoCloseable {
                         "metadata.max.age.ms", "5000"),
                 new StringDeserializer(),
                 new StringDeserializer());
-        /** The least offset that each owned partition may give next. */
-        private final Map<TopicPartition, Long> floors = new HashMap<>();
+        private final Metric closedConnections = consumer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("connection-close-total"))
+                .findAny()
+                .orElseThrow();
+        /** The last acknowledged commit of each owned partition, at the time of its assignment. */
+        private final Map<TopicPartition, Long> starts = new HashMap<>();
+        /** The last offset that was read from each owned partition since its assignment. */
+        private final Map<TopicPartition, Long> lastRead = new HashMap<>();
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            floors.keySet().removeAll(partitions);
+            lastRead.keySet().removeAll(partitions);
         }
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            partitions.forEach(partition -> floors.put(partition, committed.getOrDefault(partition, 0L)));
+            partitions.forEach(partition -> starts.put(partition, committed.getOrDefault(partition, 0L)));
         }
 
         void run() {
@@ -97,13 +111,21 @@ public final class SteadyGroup implements AutoCloseable {
 
         private void process(ConsumerRecord<String, String> record) {
             TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-            long floor = floors.getOrDefault(partition, 0L);
-            if (record.offset() < floor) {
-                wrong.add(partition + ": offset " + record.offset() + " was read where " + floor + " was due");
-            }
-            floors.put(partition, record.offset() + 1);
+            checkOrder(partition, record.offset());
             synchronized (processed) {
                 processed.computeIfAbsent(record.partition(), p -> new BitSet()).set(Math.toIntExact(record.offset()));
+            }
+        }
+
+        private void checkOrder(TopicPartition partition, long offset) {
+            Long last = lastRead.put(partition, offset);
+            if (last != null && offset <= last) {
+                wrong.add(partition + ": a member read offset " + offset + " after offset " + last);
+            }
+            long start = starts.get(partition);
+            if (last == null && offset < start && !abandoned.contains(new Commit(partition, offset))) {
+                wrong.add(
+                        partition + ": the new owner began at offset " + offset + ", but " + start + " was committed");
             }
         }
 
@@ -111,12 +133,19 @@ public final class SteadyGroup implements AutoCloseable {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             consumer.assignment()
                     .forEach(partition -> offsets.put(partition, new OffsetAndMetadata(consumer.position(partition))));
+            Object closedBefore = closedConnections.metricValue();
+            boolean answeredAtFirstAttempt;
             try {
                 consumer.commitSync(offsets);
+                // The consumer repeats a commit on a new connection without telling its caller.
+                answeredAtFirstAttempt = closedConnections.metricValue().equals(closedBefore);
                 offsets.forEach((partition, offset) -> committed.merge(partition, offset.offset(), Math::max));
                 commits.incrementAndGet();
             } catch (CommitFailedException | RebalanceInProgressException | RetriableException e) {
-                return; // not committed, or not known to be: whoever comes next may begin earlier
+                answeredAtFirstAttempt = false;
+            }
+            if (!answeredAtFirstAttempt) {
+                offsets.forEach((partition, offset) -> abandoned.add(new Commit(partition, offset.offset())));
             }
         }
     }
@@ -159,11 +188,6 @@ public final class SteadyGroup implements AutoCloseable {
             }
         }
         return missing;
-    }
-
-    /** The highest acknowledged commit per partition. */
-    public Map<TopicPartition, Long> committed() {
-        return Map.copyOf(committed);
     }
 
     private void throwIfWrong() {
