@@ -96,16 +96,16 @@ final class Faults {
         awaitWhole();
     }
 
-    void isolateLeader(NetworkNamespaces network) {
-        isolate("leader", admin.leader("orders", 0), network);
+    void isolateLeader(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
+        isolate("leader", admin.leader("orders", 0), network, zooKeeper);
     }
 
-    void isolateController(NetworkNamespaces network) {
-        isolate("controller", admin.controller(), network);
+    void isolateController(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
+        isolate("controller", admin.controller(), network, zooKeeper);
     }
 
     /** The broker and the ZooKeeper server beside it. */
-    private void isolate(String whom, int id, NetworkNamespaces network) {
+    private void isolate(String whom, int id, NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
         say("isolation of " + whom + " " + id);
         network.isolate(id);
         awaitOutOfSync(id);
@@ -113,6 +113,8 @@ final class Faults {
         say("back on the network");
         network.rejoin(id);
         awaitWhole();
+        // The server can need longer than the broker. Without it, the next isolation would take ZooKeeper's majority.
+        zooKeeper.awaitServing();
     }
 
     /** Two brokers cannot speak to each other; both speak to ZooKeeper and to everybody else. */

@@ -73,8 +73,8 @@ class RealFaultsIT {
                 ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, network.places());
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, network.places(), SETTINGS))) {
             play(cluster, faults -> {
-                faults.isolateLeader(network);
-                faults.isolateController(network);
+                faults.isolateLeader(network, zooKeeper);
+                faults.isolateController(network, zooKeeper);
                 faults.cutFollowerFromLeader(network);
             });
         }
