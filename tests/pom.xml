@@ -26,9 +26,60 @@
     <module>stack</module>
   </modules>
 
+  <properties>
+    <!-- JUnit tags. Each of the profiles below runs only the tests with its own tag. -->
+    <tests.only />
+    <tests.without>soak,rolls,comparison</tests.without>
+  </properties>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <!-- Each fork has ports of its own: see Ports. Maven drops a value that is nothing but the fork's number. -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfork=${surefire.forkNumber}</argLine>
+            <!-- The order of the file system differs between machines, and it can leave a long test to run alone at the end. -->
+            <runOrder>alphabetical</runOrder>
+            <groups>${tests.only}</groups>
+            <excludedGroups>${tests.without}</excludedGroups>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
+
   <profiles>
     <profile>
+      <!-- Faults by the hour: mvn verify -Psoak -Dsoak.minutes=60 [-Dsoak.seed=N] -->
+      <id>soak</id>
+      <properties>
+        <tests.only>soak</tests.only>
+        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
+      <!--
+        Apache Kafka's broker and ours have to answer the same random steps alike:
+        mvn verify -Pcomparison [-Dcomparison.seeds=1-20] [-Dcomparison.steps=1000] [-Dcomparison.areas=produce,log]
+      -->
+      <id>comparison</id>
+      <properties>
+        <tests.only>comparison</tests.only>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
+      <!-- Long runs, above all clusters of Apache's brokers that are rolled to ours and back: mvn verify -Prolls -->
       <id>rolls</id>
+      <properties>
+        <tests.only>rolls</tests.only>
+        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
+        <tests.without />
+      </properties>
       <modules>
         <module>apache-kafka/2.8.2</module>
         <module>apache-kafka/3.6.2</module>

@@ -203,10 +203,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <!-- Modules that are tested at the same time have ports of their own. -->
-            <fork>5</fork>
-          </systemPropertyVariables>
+          <!-- ConformanceIT mostly waits for its clients, and takes as long as all other tests together. -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
     </plugins>

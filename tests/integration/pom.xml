@@ -15,11 +15,6 @@
   <name>Barnabas :: Tests :: Integration</name>
   <description>Real processes started by the real scripts, real ZooKeeper, Apache's own broker and clients beside them.</description>
 
-  <properties>
-    <tests.only />
-    <tests.without>soak,rolls,comparison</tests.without>
-  </properties>
-
   <dependencies>
     <!-- Only for the order: the scripts run on the jars that the distribution and the Apache module gather. -->
     <dependency>
@@ -152,10 +147,6 @@
         <configuration>
           <!-- These tests also wait, so three at a time are faster even on two cores. -->
           <forkCount>3</forkCount>
-          <!-- Each fork has ports of its own: see Ports. Maven drops a value that is nothing but the fork's number. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfork=${surefire.forkNumber}</argLine>
-          <groups>${tests.only}</groups>
-          <excludedGroups>${tests.without}</excludedGroups>
         </configuration>
       </plugin>
     </plugins>
@@ -163,33 +154,7 @@
 
   <profiles>
     <profile>
-      <!-- Faults by the hour: mvn verify -Psoak -Dsoak.minutes=60 [-Dsoak.seed=N] -->
-      <id>soak</id>
-      <properties>
-        <tests.only>soak</tests.only>
-        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
-        <tests.without />
-      </properties>
-    </profile>
-    <profile>
-      <!--
-        Apache Kafka's broker and ours have to answer the same random steps alike:
-        mvn verify -Pcomparison [-Dcomparison.seeds=1-20] [-Dcomparison.steps=1000] [-Dcomparison.areas=produce,log]
-      -->
-      <id>comparison</id>
-      <properties>
-        <tests.only>comparison</tests.only>
-        <tests.without />
-      </properties>
-    </profile>
-    <profile>
-      <!-- Long runs, above all clusters of Apache's brokers that are rolled to ours and back: mvn verify -Prolls -->
       <id>rolls</id>
-      <properties>
-        <tests.only>rolls</tests.only>
-        <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
-        <tests.without />
-      </properties>
       <dependencies>
         <!-- Only for the order, as above. -->
         <dependency>

@@ -41,12 +41,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Modules that are tested at the same time have ports of their own. -->
-            <fork>6</fork>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

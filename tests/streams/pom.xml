@@ -173,12 +173,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Modules that are tested at the same time have ports of their own. -->
-            <fork>4</fork>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>
