@@ -456,7 +456,6 @@
               <palantirJavaFormat>
                 <version>2.75.0</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
           <executions>
