@@ -23,12 +23,14 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumer groups of Apache's own Java client 3.9.1, on a broker that is started by its scripts. */
+/** Consumer groups of Apache's own Java client 3.9, on a broker that is started by its scripts. */
 class GroupsIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final int PARTITIONS = 6;
@@ -43,10 +45,27 @@ class GroupsIT {
     @TempDir
     Path work;
 
-    private LocalCluster start() {
-        LocalCluster cluster = LocalCluster.started(work, SETTINGS);
-        cluster.tool("kafka-topics.sh", "--create", "--topic", "orders", "--partitions", "" + PARTITIONS);
+    /** For the tests that leave the broker running. Each of them has its own group. */
+    private static LocalCluster shared;
+
+    @BeforeAll
+    static void startShared(@TempDir Path folder) {
+        shared = start(folder);
+    }
+
+    @AfterAll
+    static void stopShared() {
+        shared.close();
+    }
+
+    private static LocalCluster start(Path folder) {
+        LocalCluster cluster = LocalCluster.started(folder, SETTINGS);
+        createTopic(cluster, "orders");
         return cluster;
+    }
+
+    private static void createTopic(LocalCluster cluster, String topic) {
+        cluster.tool("kafka-topics.sh", "--create", "--topic", topic, "--partitions", "" + PARTITIONS);
     }
 
     private static void awaitShared(List<GroupMember> members) {
@@ -71,34 +90,33 @@ class GroupsIT {
     @ParameterizedTest
     @ValueSource(strings = {"Range", "RoundRobin", "Sticky", "CooperativeSticky"})
     void shouldShareThePartitionsOfAGroupThatGrowsAndShrinks(String assignor) {
-        try (LocalCluster cluster = start()) {
-            Map<String, String> settings = Map.of(
-                    "partition.assignment.strategy", "org.apache.kafka.clients.consumer." + assignor + "Assignor");
-            Set<String> seen = ConcurrentHashMap.newKeySet();
-            List<GroupMember> members = new ArrayList<>();
-            try {
-                int written = 0;
-                for (int size : List.of(1, 3, 2, 4, 1)) {
-                    while (members.size() < size) {
-                        members.add(new GroupMember(cluster.bootstrap(), "readers", "orders", seen, settings));
-                    }
-                    while (members.size() > size) {
-                        members.remove(0).close();
-                    }
-                    awaitShared(members);
-                    Events.write(cluster.bootstrap(), "orders", written, written + 200, "none");
-                    written += 200;
-                    awaitSeen(seen, written);
+        createTopic(shared, assignor);
+        Map<String, String> settings =
+                Map.of("partition.assignment.strategy", "org.apache.kafka.clients.consumer." + assignor + "Assignor");
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        List<GroupMember> members = new ArrayList<>();
+        try {
+            int written = 0;
+            for (int size : List.of(1, 3, 2, 4, 1)) {
+                while (members.size() < size) {
+                    members.add(new GroupMember(shared.bootstrap(), assignor, assignor, seen, settings));
                 }
-            } finally {
-                members.forEach(GroupMember::close);
+                while (members.size() > size) {
+                    members.remove(0).close();
+                }
+                awaitShared(members);
+                Events.write(shared.bootstrap(), assignor, written, written + 200, "none");
+                written += 200;
+                awaitSeen(seen, written);
             }
+        } finally {
+            members.forEach(GroupMember::close);
         }
     }
 
     @Test
     void shouldGoOnWhereItCommitted() {
-        try (LocalCluster cluster = start()) {
+        try (LocalCluster cluster = start(work)) {
             Events.write(cluster.bootstrap(), "orders", 0, 300, "none");
             GroupMember first = new GroupMember(cluster.bootstrap(), "readers", "orders");
             awaitSeen(first.seen(), 300);
@@ -115,14 +133,12 @@ class GroupsIT {
 
     @Test
     void shouldTakeOverFromAMemberThatDies() {
-        try (LocalCluster cluster = start()) {
-            JoinGroupResponseData dead = joinAndDie(cluster, "readers");
-            long start = System.nanoTime();
-            try (GroupMember member = new GroupMember(cluster.bootstrap(), "readers", "orders")) {
-                awaitShared(List.of(member));
-                assertTrue(member.generation() > dead.generationId());
-                assertTrue(Duration.ofNanos(System.nanoTime() - start).toSeconds() < 20);
-            }
+        JoinGroupResponseData dead = joinAndDie(shared, "survivors");
+        long start = System.nanoTime();
+        try (GroupMember member = new GroupMember(shared.bootstrap(), "survivors", "orders")) {
+            awaitShared(List.of(member));
+            assertTrue(member.generation() > dead.generationId());
+            assertTrue(Duration.ofNanos(System.nanoTime() - start).toSeconds() < 20);
         }
     }
 
@@ -151,29 +167,27 @@ class GroupsIT {
 
     @Test
     void shouldLetAStaticMemberComeBackWithoutARebalance() {
-        try (LocalCluster cluster = start()) {
-            Set<String> seen = ConcurrentHashMap.newKeySet();
-            GroupMember one = staticMember(cluster, seen, "one");
-            GroupMember two = staticMember(cluster, seen, "two");
-            try (two) {
-                awaitShared(List.of(one, two));
-                Set<TopicPartition> owned = one.owned();
-                int generation = one.generation();
-                one.close();
-                try (GroupMember back = staticMember(cluster, seen, "one")) {
-                    awaitShared(List.of(back, two));
-                    assertEquals(owned, back.owned());
-                    assertEquals(generation, back.generation());
-                    assertEquals(generation, two.generation());
-                }
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        GroupMember one = staticMember(seen, "one");
+        GroupMember two = staticMember(seen, "two");
+        try (two) {
+            awaitShared(List.of(one, two));
+            Set<TopicPartition> owned = one.owned();
+            int generation = one.generation();
+            one.close();
+            try (GroupMember back = staticMember(seen, "one")) {
+                awaitShared(List.of(back, two));
+                assertEquals(owned, back.owned());
+                assertEquals(generation, back.generation());
+                assertEquals(generation, two.generation());
             }
         }
     }
 
-    private static GroupMember staticMember(LocalCluster cluster, Set<String> seen, String instance) {
+    private static GroupMember staticMember(Set<String> seen, String instance) {
         return new GroupMember(
-                cluster.bootstrap(),
-                "readers",
+                shared.bootstrap(),
+                "static",
                 "orders",
                 seen,
                 Map.of("group.instance.id", instance, "session.timeout.ms", "20000"));
@@ -182,7 +196,7 @@ class GroupsIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldLoseNoAcknowledgedOffsetWhenTheBrokerStops(boolean politely) throws Exception {
-        try (LocalCluster cluster = start();
+        try (LocalCluster cluster = start(work);
                 Committers committers = new Committers(cluster.bootstrap(), 4)) {
             committers.awaitAcknowledged(1_000, LIMIT);
             if (politely) {
@@ -215,19 +229,18 @@ class GroupsIT {
 
     @Test
     void shouldForgetOffsetsOfDeletedTopicsAndOffsetsThatExpire() throws Exception {
-        try (LocalCluster cluster = start();
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", shared.bootstrap()))) {
             // Given
-            cluster.tool("kafka-topics.sh", "--create", "--topic", "invoices");
+            shared.tool("kafka-topics.sh", "--create", "--topic", "invoices");
             admin.alterConsumerGroupOffsets(
-                            "readers",
+                            "forgetful",
                             Map.of(
                                     new TopicPartition("orders", 0), new OffsetAndMetadata(10),
                                     new TopicPartition("invoices", 0), new OffsetAndMetadata(20)))
                     .all()
                     .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            commitForHalfASecond(cluster, "readers", 5);
-            Set<TopicPartition> before = offsets(admin, "readers").keySet();
+            commitForHalfASecond(shared, "forgetful", 5);
+            Set<TopicPartition> before = offsets(admin, "forgetful").keySet();
 
             // When
             admin.deleteTopics(Set.of("invoices")).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -235,7 +248,7 @@ class GroupsIT {
             // Then
             assertTrue(before.contains(new TopicPartition("invoices", 0)), before::toString);
             assertTrue(before.contains(new TopicPartition("orders", 5)), before::toString);
-            Await.until("only the offset that is kept is left", LIMIT, () -> offsets(admin, "readers")
+            Await.until("only the offset that is kept is left", LIMIT, () -> offsets(admin, "forgetful")
                     .keySet()
                     .equals(Set.of(new TopicPartition("orders", 0))));
         }
