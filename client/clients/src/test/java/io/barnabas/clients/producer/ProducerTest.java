@@ -161,7 +161,8 @@ class ProducerTest {
                 ? Errors.NETWORK_EXCEPTION
                 : request % 3 == 2 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
         // When
-        try (Producer<String, String> producer = connect("batch.size", "100")) {
+        try (Producer<String, String> producer =
+                connect("batch.size", "100", "retry.backoff.max.ms", "20", "reconnect.backoff.ms", "5")) {
             sendAll(producer, 300).forEach(CompletableFuture::join);
         }
         // Then
