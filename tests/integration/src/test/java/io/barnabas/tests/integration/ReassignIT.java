@@ -14,12 +14,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** kafka-reassign-partitions.sh and kafka-leader-election.sh on brokers of both kinds, either of which is the controller. */
 class ReassignIT {
@@ -44,10 +43,19 @@ class ReassignIT {
     private ClusterAdmin admin;
     private Path file;
 
+    @Test
+    void shouldMoveReplicasWithinLimitsAndCallMovesOff() {
+        moveAndCallOff(Product.BARNABAS);
+    }
+
+    @Test
+    @Tag("rolls")
+    void shouldDoTheSameWithApachesController() {
+        moveAndCallOff(Product.APACHE);
+    }
+
     /** Broker 1 is the controller and leads; records go from its kind to the other, and to its own. */
-    @ParameterizedTest(name = "{0} controls")
-    @EnumSource(Product.class)
-    void shouldMoveReplicasWithinLimitsAndCallMovesOff(Product first) {
+    private void moveAndCallOff(Product first) {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster brokers = logs.of(new BrokerCluster(
                         work, zooKeeper, 3, "min.insync.replicas=1", "auto.leader.rebalance.enable=false"))) {

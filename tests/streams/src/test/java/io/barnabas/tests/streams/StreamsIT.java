@@ -22,12 +22,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The application of {@link StreamsProgram} on each release at once, exactly_once_v2, two instances each, while brokers and
+ * The application of {@link StreamsProgram} with exactly_once_v2 and two instances per release, while brokers and
  * instances are killed: every count comes out once, in order, none is skipped.
  */
 class StreamsIT {
@@ -46,10 +47,11 @@ class StreamsIT {
 
     /** One application on one release, and what came of it. */
     private record Subject(
-            List<Application> instances, Output<Long> counts, Output<Long> windows, Output<String> named) {
+            String id, List<Application> instances, Output<Long> counts, Output<Long> windows, Output<String> named) {
         static Subject of(Path work, String release, String bootstrap) {
             String id = "app-" + release;
             return new Subject(
+                    id,
                     List.of(
                             new Application(work, release, id, 1, bootstrap),
                             new Application(work, release, id, 2, bootstrap)),
@@ -71,6 +73,16 @@ class StreamsIT {
 
     @Test
     void shouldCountExactlyOnceWhileBrokersAndApplicationsAreKilled() {
+        countWith(releases().subList(0, 1));
+    }
+
+    @Test
+    @Tag("rolls")
+    void shouldDoTheSameWithAllReleasesAtOnce() {
+        countWith(releases());
+    }
+
+    private void countWith(List<String> releases) {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed);
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
@@ -80,9 +92,9 @@ class StreamsIT {
             try (ClusterAdmin admin = new ClusterAdmin(cluster);
                     Feed feed = new Feed(seed, cluster.bootstrap())) {
                 admin.awaitBrokers(1, 2, 3);
-                createTopics(admin);
+                createTopics(admin, releases);
                 feed.customers();
-                releases().forEach(release -> subjects.add(Subject.of(work, release, cluster.bootstrap())));
+                releases.forEach(release -> subjects.add(Subject.of(work, release, cluster.bootstrap())));
                 play(admin, feed);
                 subjects.forEach(subject -> assertExactlyOnce(feed, subject));
             } finally {
@@ -92,17 +104,17 @@ class StreamsIT {
         }
     }
 
-    private void createTopics(ClusterAdmin admin) {
+    private void createTopics(ClusterAdmin admin, List<String> releases) {
         List<String> topics =
                 new ArrayList<>(List.of(StreamsProgram.LINES, StreamsProgram.CUSTOMERS, StreamsProgram.ORDERS));
-        for (String release : releases()) {
+        for (String release : releases) {
             String id = "app-" + release;
             topics.addAll(List.of(StreamsProgram.counts(id), StreamsProgram.windows(id), StreamsProgram.named(id)));
         }
         topics.forEach(topic -> admin.create(topic, PARTITIONS, REPLICAS, Map.of()));
     }
 
-    /** The releases that the build put into target/streams. */
+    /** The releases that the build put into target/streams, the oldest first. */
     private static List<String> releases() {
         try (Stream<Path> folders = Files.list(Installation.HOME.resolve("tests/streams/target/streams"))) {
             return folders.map(folder -> folder.getFileName().toString())
@@ -136,12 +148,10 @@ class StreamsIT {
         feed.lines(LINES_PER_STEP);
     }
 
-    private static void awaitInSync(ClusterAdmin admin) {
+    private void awaitInSync(ClusterAdmin admin) {
         admin.awaitInSync("__transaction_state", REPLICAS);
         admin.awaitInSync("__consumer_offsets", REPLICAS);
-        for (String release : releases()) {
-            admin.awaitInSync(StreamsProgram.counts("app-" + release), REPLICAS);
-        }
+        subjects.forEach(subject -> admin.awaitInSync(StreamsProgram.counts(subject.id()), REPLICAS));
     }
 
     /** Killing begins when there is something to lose. */
