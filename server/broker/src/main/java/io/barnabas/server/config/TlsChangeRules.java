@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,8 +37,21 @@ public final class TlsChangeRules {
             if (before.listeners().listener(listener.name()).isEmpty()) {
                 read(listener.name(), settings);
             } else if (!settings.equals(present)) {
-                throwIfNoReplacement(after, listener.name(), certificates(present), read(listener.name(), settings));
+                throwIfInvalid(after, listener.name(), readIfPossible(present), read(listener.name(), settings));
             }
+        }
+    }
+
+    /**
+     * A changed setting applies to one broker, so the others still have the present settings. Changed files are not checked
+     * like this, because they are often replaced on all brokers at once.
+     */
+    private static void throwIfInvalid(
+            KafkaConfig config, String listener, Optional<TlsContext> present, TlsContext renewed) {
+        throwIfNoReplacement(
+                config, listener, present.map(TlsContext::ownCertificates).orElse(List.of()), renewed);
+        if (present.isPresent() && config.listeners().betweenBrokers().contains(listener)) {
+            TrustCheck.throwIfNotCompatible(present.get(), renewed);
         }
     }
 
@@ -88,12 +102,12 @@ public final class TlsChangeRules {
         }
     }
 
-    /** The certificates in use; none if their files cannot be read any more. */
-    private static List<X509Certificate> certificates(Map<String, Object> settings) {
+    /** Empty if the files cannot be read any more. */
+    private static Optional<TlsContext> readIfPossible(Map<String, Object> settings) {
         try {
-            return TlsContext.forServer(TlsConfig.of(settings)).ownCertificates();
+            return Optional.of(TlsContext.forServer(TlsConfig.of(settings)));
         } catch (ConfigException e) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/** Checks with a handshake in memory that brokers with the same TLS settings accept each other. */
+/** Checks with a handshake in memory that brokers accept each other. */
 final class TrustCheck {
     private static final String HOST = "localhost";
     private static final int MAX_STEPS = 1_000;
@@ -18,16 +18,38 @@ final class TrustCheck {
     /** @throws ConfigException if the trust store does not accept the certificate */
     static void throwIfNotTrusted(TlsContext tls) {
         try {
-            SSLEngine serverEngine = tls.newServerEngine();
-            SSLEngine clientEngine = tls.newClientEngine(HOST, 0);
-            var parameters = clientEngine.getSSLParameters();
-            // The names are compared by the clients that connect later. Null would leave the algorithm as it is.
-            parameters.setEndpointIdentificationAlgorithm("");
-            clientEngine.setSSLParameters(parameters);
-            handshake(clientEngine, serverEngine);
+            connect(tls, tls);
         } catch (SSLException e) {
             throw new ConfigException("Other brokers would not accept the new certificate: " + e.getMessage());
         }
+    }
+
+    /** @throws ConfigException if a broker with the new settings and one with the present settings cannot connect */
+    static void throwIfNotCompatible(TlsContext present, TlsContext renewed) {
+        try {
+            connect(present, present);
+        } catch (SSLException e) {
+            return; // The links fail already. For example, the certificate has expired, and this change renews it.
+        }
+        try {
+            connect(present, renewed);
+            connect(renewed, present);
+        } catch (SSLException e) {
+            throw new ConfigException(
+                    "This broker could no longer connect with brokers that have the present TLS settings."
+                            + " To change the authority, first add it to the trust stores of all brokers: "
+                            + e.getMessage());
+        }
+    }
+
+    private static void connect(TlsContext client, TlsContext server) throws SSLException {
+        SSLEngine serverEngine = server.newServerEngine();
+        SSLEngine clientEngine = client.newClientEngine(HOST, 0);
+        var parameters = clientEngine.getSSLParameters();
+        // The names are compared by the clients that connect later. Null would leave the algorithm as it is.
+        parameters.setEndpointIdentificationAlgorithm("");
+        clientEngine.setSSLParameters(parameters);
+        handshake(clientEngine, serverEngine);
     }
 
     private static void handshake(SSLEngine client, SSLEngine server) throws SSLException {

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TlsChangeRulesTest {
     private static final String PREFIX = "listener.name.ssl.ssl.keystore.";
+    private static final String TRUST_STORE = "listener.name.ssl.ssl.truststore.location";
+    private static final String BETWEEN_BROKERS = ";inter.broker.listener.name=SSL;ssl.truststore.type=PKCS12"
+            + ";ssl.truststore.password=store-password;ssl.truststore.location=";
 
     @TempDir
     private static Path dir;
@@ -113,15 +116,44 @@ class TlsChangeRulesTest {
     @Test
     void shouldRefuseACertificateThatOtherBrokersWouldNotTrust() {
         // Given
-        String betweenBrokers =
-                ";inter.broker.listener.name=SSL;ssl.truststore.type=PKCS12;ssl.truststore.password=store-password;ssl.truststore.location=";
         Map<String, String> renewed = Map.of(PREFIX + "location", file("renewed"));
         // When
         ApiException refusal =
-                assertThrows(ApiException.class, () -> change(betweenBrokers + file("present"), renewed));
+                assertThrows(ApiException.class, () -> change(BETWEEN_BROKERS + file("present"), renewed));
         // Then
         assertTrue(refusal.getMessage().startsWith("Other brokers would not accept"), refusal.getMessage());
-        assertDoesNotThrow(() -> change(betweenBrokers + file("renewed"), renewed));
+        assertDoesNotThrow(() -> change(BETWEEN_BROKERS + file("renewed"), renewed));
+    }
+
+    @Test
+    void shouldChangeTheAuthorityOnlyAfterItIsTrusted() throws IOException, GeneralSecurityException {
+        // Given
+        String both = trustStoreOf("present", "renewed");
+        Map<String, String> atOnce = Map.of(PREFIX + "location", file("renewed"), TRUST_STORE, both);
+        Map<String, String> withoutOld = Map.of(PREFIX + "location", file("renewed"), TRUST_STORE, file("renewed"));
+        // When
+        List<ApiException> refusals = List.of(
+                assertThrows(ApiException.class, () -> change(BETWEEN_BROKERS + file("present"), atOnce)),
+                assertThrows(ApiException.class, () -> change(BETWEEN_BROKERS + both, withoutOld)));
+        // Then
+        refusals.forEach(refusal ->
+                assertTrue(refusal.getMessage().startsWith("This broker could no longer"), refusal.getMessage()));
+        assertDoesNotThrow(() -> change(BETWEEN_BROKERS + file("present"), Map.of(TRUST_STORE, both)));
+        assertDoesNotThrow(() -> change(BETWEEN_BROKERS + both, Map.of(PREFIX + "location", file("renewed"))));
+    }
+
+    private static String trustStoreOf(String... names) throws IOException, GeneralSecurityException {
+        char[] password = "store-password".toCharArray();
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        for (String name : names) {
+            trusted.setCertificateEntry(
+                    name, KeyStore.getInstance(new File(file(name)), password).getCertificate("mykey"));
+        }
+        try (OutputStream out = Files.newOutputStream(Path.of(file("trusted")))) {
+            trusted.store(out, password);
+        }
+        return file("trusted");
     }
 
     @Test
