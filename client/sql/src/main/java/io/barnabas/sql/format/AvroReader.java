@@ -17,6 +17,7 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.flink.formats.avro.AvroToRowDataConverters;
 import org.apache.flink.formats.avro.AvroToRowDataConverters.AvroToRowDataConverter;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.types.logical.RowType;
 
 /** Reads Avro records as one schema sees them, whichever schema they were written with. */
 final class AvroReader implements ValueReader {
@@ -28,13 +29,14 @@ final class AvroReader implements ValueReader {
     private final BoundedCache<Integer, GenericDatumReader<GenericRecord>> readers = new BoundedCache<>(CACHED_SCHEMAS);
     private BinaryDecoder decoder;
 
-    /** @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId} */
-    AvroReader(TopicFormat format, IntFunction<SchemaText> schemas) {
+    /**
+     * @param row the fields of {@code readerSchema}
+     * @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId}
+     */
+    AvroReader(String readerSchema, RowType row, IntFunction<SchemaText> schemas) {
         this.schemas = schemas;
-        this.schema = new Schema.Parser()
-                .setValidateDefaults(false)
-                .parse(format.avro().schema());
-        this.converter = AvroToRowDataConverters.createRowConverter(format.row(), false);
+        this.schema = new Schema.Parser().setValidateDefaults(false).parse(readerSchema);
+        this.converter = AvroToRowDataConverters.createRowConverter(row, false);
     }
 
     @Override

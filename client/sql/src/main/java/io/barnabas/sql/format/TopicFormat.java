@@ -63,7 +63,7 @@ public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) 
     public ValueReader newReader(Map<String, String> registry) {
         return switch (kind) {
             case JSON -> new JsonReader(row);
-            case AVRO -> new AvroReader(this, new SchemaRegistryClient(registry)::byId);
+            case AVRO -> new AvroReader(avro.schema(), row, new SchemaRegistryClient(registry)::byId);
             case TEXT -> new TextReader();
         };
     }
