@@ -6,9 +6,9 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
 
-/** Package edges of {@code docs/architecture.md}, read off the compiled classes. */
+/** Checks the compiled classes against the package rules of {@code docs/architecture.md}. */
 class LayersTest {
-    /** Rooms whose code must give the same answer under the same inputs, so that a cluster can run under a seed. */
+    /** These packages must give the same answer for the same inputs, so that a cluster can run under a seed. */
     private static final String[] DETERMINISTIC = {
         "io.barnabas.common.message..",
         "io.barnabas.common.protocol..",
@@ -33,9 +33,12 @@ class LayersTest {
                 .check(product);
     }
 
+    /** The plugins for Connect and Flink run in the processes of those runtimes. */
     @Test
     void shouldRunOnNoneOfKafkasCode() {
         noClasses()
+                .that()
+                .resideOutsideOfPackages("io.barnabas.connect..", "io.barnabas.sql..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka..")
@@ -100,7 +103,7 @@ class LayersTest {
     }
 
     @Test
-    void shouldKeepClocksThreadsAndChanceOutOfDeterministicRooms() {
+    void shouldKeepClocksThreadsAndChanceOutOfDeterministicPackages() {
         noClasses()
                 .that()
                 .resideInAnyPackage(DETERMINISTIC)
