@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,12 +30,19 @@ public final class SchemaRegistries implements AutoCloseable {
 
     /** Starts one more and returns its number. */
     public int start(String bootstrap) {
+        return start(bootstrap, Map.of());
+    }
+
+    /** @param client security settings of a Kafka client, without the prefix {@code kafkastore.} */
+    int start(String bootstrap, Map<String, String> client) {
         int number = urls.size();
         String url = "http://127.0.0.1:" + Ports.free();
+        String protocol = client.getOrDefault("security.protocol", "PLAINTEXT");
+        List<String> lines = new ArrayList<>(
+                List.of("listeners=" + url, "kafkastore.bootstrap.servers=" + protocol + "://" + bootstrap));
+        client.forEach((name, value) -> lines.add("kafkastore." + name + "=" + value));
         Path properties = Installation.write(
-                work.resolve("schema-registry-" + number + ".properties"),
-                "listeners=" + url,
-                "kafkastore.bootstrap.servers=PLAINTEXT://" + bootstrap);
+                work.resolve("schema-registry-" + number + ".properties"), lines.toArray(String[]::new));
         RunningProcess process = Installation.start(work, "schema-registry-start.sh", properties.toString());
         processes.add(process);
         urls.add(url);

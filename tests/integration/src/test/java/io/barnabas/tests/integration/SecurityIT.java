@@ -59,8 +59,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SecurityIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int RECORDS = 400;
-    private static final String LARGE = "x".repeat(2_000);
     /** Larger than what a response copies, so that records are read from files. */
+    private static final String LARGE = "x".repeat(2_000);
+
     private static final String TOPIC = "orders";
 
     @TempDir
@@ -159,6 +160,27 @@ class SecurityIT {
         assertInstanceOf(
                 TopicAuthorizationException.class,
                 refusal(SASL_PLAINTEXT, security.client("SASL_PLAINTEXT", "PLAIN", "bob")));
+    }
+
+    /** The permissions are exactly those of docs/schema-registry.md. */
+    @Test
+    void shouldServeASchemaRegistry() throws Exception {
+        // Given
+        allowAlice("--topic _schemas --operation Read --operation Write --operation Describe"
+                + " --operation DescribeConfigs --operation Create");
+        allowAlice("--group schema-registry --operation Read");
+        try (SchemaRegistries registries = new SchemaRegistries(work)) {
+            // When
+            registries.start("127.0.0.1:" + SASL_SSL, security.client("SASL_SSL", "SCRAM-SHA-256", "alice"));
+
+            // Then
+            assertEquals(1, registries.register(0, "order"), registries.process(0)::transcript);
+        }
+    }
+
+    private static void allowAlice(String what) {
+        RunningProcess added = cluster.tool("kafka-acls.sh", ("--add --allow-principal User:alice " + what).split(" "));
+        assertEquals(0, added.awaitExit(LIMIT), added::transcript);
     }
 
     /** Apache's broker sends a TLS alert here, which the client takes for the length of a response of 352 MB. */
