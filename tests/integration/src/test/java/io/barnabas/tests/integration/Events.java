@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Numbered events, written and read with Apache's own Java client. */
-final class Events {
+public final class Events {
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
     private Events() {}
@@ -39,7 +39,7 @@ final class Events {
     }
 
     /** Writes events {@code from..to-1} with keys, headers and the codec; returns once all are acknowledged. */
-    static void write(String bootstrap, String topic, int from, int to, String codec) {
+    public static void write(String bootstrap, String topic, int from, int to, String codec) {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (KafkaProducer<String, String> producer = producer(bootstrap, codec)) {
             for (int n = from; n < to; n++) {
@@ -105,7 +105,7 @@ final class Events {
     }
 
     /** Fails unless exactly the events {@code 0..count-1} are there, each once, whole, in order per partition. */
-    static void assertHolds(String bootstrap, String topic, int count) {
+    public static void assertHolds(String bootstrap, String topic, int count) {
         boolean[] seen = new boolean[count];
         int total = 0;
         for (List<ConsumerRecord<String, String>> partition :
