@@ -239,15 +239,20 @@ class GroupsIT {
                                     new TopicPartition("invoices", 0), new OffsetAndMetadata(20)))
                     .all()
                     .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            commitForHalfASecond(shared, "forgetful", 5);
-            Set<TopicPartition> before = offsets(admin, "forgetful").keySet();
+            Set<TopicPartition> all = Set.of(
+                    new TopicPartition("orders", 0),
+                    new TopicPartition("orders", 5),
+                    new TopicPartition("invoices", 0));
+            // On a busy machine, the offset can expire before it is read.
+            Await.until("all three offsets are there", LIMIT, () -> {
+                commitForHalfASecond(shared, "forgetful", 5);
+                return offsets(admin, "forgetful").keySet().equals(all);
+            });
 
             // When
             admin.deleteTopics(Set.of("invoices")).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
             // Then
-            assertTrue(before.contains(new TopicPartition("invoices", 0)), before::toString);
-            assertTrue(before.contains(new TopicPartition("orders", 5)), before::toString);
             Await.until("only the offset that is kept is left", LIMIT, () -> offsets(admin, "forgetful")
                     .keySet()
                     .equals(Set.of(new TopicPartition("orders", 0))));
