@@ -145,8 +145,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests also wait, so three at a time are faster even on two cores. -->
-          <forkCount>3</forkCount>
+          <!-- These tests also wait, so four at a time are faster even on two cores. -->
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 final class Conformance {
     private static final Duration LIMIT = Duration.ofSeconds(150);
-    private static final int LANES = 2;
+    private static final int LANES = 3;
 
     private Conformance() {}
 
