@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's command-line tools, command by command: they say the same of Barnabas as of Apache's broker. */
+@Tag("comparison")
 class ApacheToolsIT {
     @TempDir
     Path work;

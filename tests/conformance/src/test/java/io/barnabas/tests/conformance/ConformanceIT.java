@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients nobody here wrote, each a process of its own, against Barnabas: all that are installed. kafka-clients always is;
+ * Runs the installed third-party clients against Barnabas, each in its own process. kafka-clients is always installed.
  * {@code scripts/conformance} installs the others.
  */
 class ConformanceIT {
@@ -24,14 +24,21 @@ class ConformanceIT {
     Path work;
 
     @TestFactory
-    Stream<DynamicTest> shouldServeClientsThatNobodyHereWrote() {
-        return tests(Conformance.run(Server.Broker.BARNABAS, work, Program.all(), ConformanceIT::tellIfMissing));
+    Stream<DynamicTest> shouldServeThirdPartyClients() {
+        return tests(Conformance.run(Server.Broker.BARNABAS, work, programs(), ConformanceIT::tellIfMissing));
     }
 
     @TestFactory
     Stream<DynamicTest> shouldServeThemSecurely() {
         return tests(SecuredConformance.run(
-                Server.Broker.BARNABAS, work, Program.all(), CONNECTIONS::contains, ConformanceIT::tellIfMissing));
+                Server.Broker.BARNABAS, work, programs(), CONNECTIONS::contains, ConformanceIT::tellIfMissing));
+    }
+
+    /** The integration tests use kafka-clients 3.9 throughout, so only {@code scripts/conformance} runs it here. */
+    private static List<Program> programs() {
+        return Program.all().stream()
+                .filter(program -> !program.client().startsWith("kafka-clients 3.9"))
+                .toList();
     }
 
     private static void tellIfMissing(Outcome outcome) {

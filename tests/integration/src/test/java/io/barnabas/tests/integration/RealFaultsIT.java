@@ -66,6 +66,7 @@ class RealFaultsIT {
     }
 
     @Test
+    @Tag("rolls")
     void shouldLoseNothingWhenTheNetworkIsCut() {
         String obstacle = NetworkNamespaces.obstacle();
         assumeTrue(obstacle.isEmpty(), "skipped: network namespaces cannot be made here (" + obstacle + ")");

@@ -24,10 +24,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** MirrorMaker 2 between a cluster of Apache's and one of ours. */
+@Tag("rolls")
 class MirrorMakerIT {
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final List<String> EVENTS =
