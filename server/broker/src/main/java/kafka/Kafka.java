@@ -2,7 +2,7 @@ package kafka;
 
 import io.barnabas.server.BrokerMain;
 
-/** The command-line name people know. */
+/** The main class, with the same name as in Apache Kafka. */
 public final class Kafka {
     private Kafka() {}
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides AlterPartition (KIP-497, KIP-841, KIP-903): a leader proposes an in-sync set, the controller disposes.
+ * Decides AlterPartition (KIP-497, KIP-841, KIP-903). A leader proposes an in-sync set, and the controller accepts or refuses it.
  *
  * <p>Versions 0 and 1 have no error for a replica that may not be in sync, such as one of a dead broker. A leader of Apache
  * Kafka 2.8 that is answered with an unknown error never changes the partition's in-sync set again. Such replicas are left
@@ -36,7 +36,7 @@ final class AlterPartition {
     private record Proposal(
             int brokerId, AlterPartitionRequestData.PartitionData data, List<Integer> isr, short version) {}
 
-    /** The changes that will be made; what is refused changes nothing. */
+    /** Decides the changes. A refused proposal changes nothing. */
     Decision decide(AlterPartitionRequestData request, short version) {
         if (staleBroker(request)) {
             return Decision.NONE;

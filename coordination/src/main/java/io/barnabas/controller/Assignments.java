@@ -23,9 +23,9 @@ final class Assignments {
     private final Map<Uuid, String> names = new HashMap<>();
     private final Map<Integer, Set<TopicPartition>> byBroker = new HashMap<>();
     private final Set<TopicPartition> reassigning = new TreeSet<>();
-    /** Each topic's partitions; the objects of the other collections, too. */
+    /** The partitions of each topic. The other collections share these objects. */
     private final Map<String, List<TopicPartition>> partitions = new HashMap<>();
-    /** All of them in order, null when it has to be made again. */
+    /** All partitions in order, or null if the list must be rebuilt. */
     private List<TopicPartition> all;
 
     void clear() {

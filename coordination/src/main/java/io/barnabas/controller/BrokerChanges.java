@@ -49,7 +49,7 @@ final class BrokerChanges {
     Decision onStartup(ClusterState state) {
         List<Notice> notices = new ArrayList<>();
         state.liveBrokers().forEach(broker -> notices.add(new Notice.BrokerReachable(broker)));
-        // Marks for deletion count before anything else, or their topics would get leaders again.
+        // Handle topic deletions first, or those topics would get leaders again.
         List<ControllerEvent> followUps = new ArrayList<>();
         if (!state.topicsToDelete().isEmpty()) {
             followUps.add(new ControllerEvent.TopicDeletion(state.topicsToDelete()));
@@ -264,7 +264,9 @@ final class BrokerChanges {
         return brokerEpoch >= 0 && brokerEpoch < broker.epoch() ? Errors.STALE_BROKER_EPOCH : Errors.NONE;
     }
 
-    /** The answer to a controlled shutdown, once it is replayed: what the broker still leads though others could. */
+    /**
+     * Builds the ControlledShutdown response after the replay. It lists the replicated partitions that the broker still leads.
+     */
     ControlledShutdownResponseData controlledShutdownResponse(int brokerId, long brokerEpoch) {
         ControlledShutdownResponseData response = new ControlledShutdownResponseData();
         Errors verdict = controlledShutdownVerdict(brokerId, brokerEpoch);

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param partitions their partitions
  * @param offlinePartitions partitions without a live leader
  * @param notPreferredLeaders partitions that their preferred replica does not lead
- * @param deletions topics and replicas that are to be deleted
+ * @param deletions topics and replicas that are queued for deletion
  * @param blockedDeletions those of them that wait for a broker
  */
 public record ClusterCounts(

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param partitions the written state of partitions; those that are only assigned are missing
  * @param topicsToDelete topics marked for deletion
  * @param returned by partition, the in-sync replicas whose broker has registered again since the set was written
- * @param complete whether every topic could be read; if not, brokers must not take those that are missing for deleted
+ * @param complete whether every topic could be read; if not, brokers must not treat missing topics as deleted
  */
 public record ClusterState(
         int controllerEpoch,

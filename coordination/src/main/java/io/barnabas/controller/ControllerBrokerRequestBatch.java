@@ -127,8 +127,7 @@ public final class ControllerBrokerRequestBatch {
         ControllerRequests.Metadata all = arrived.isEmpty() ? null : requests.metadata(context.partitions());
         boolean anybodyElse = live.stream().anyMatch(broker -> !arrived.contains(broker.id()));
         ControllerRequests.Metadata some = anybodyElse ? requests.metadata(metadata) : null;
-        // This comes first: a replica that continues to fetch until its leader has the next epoch gets an error and
-        // logs it.
+        // This comes first. A replica that still fetches when its leader has the next epoch would log an error.
         stopsOnly().forEach(broker -> effects.addAll(requests.stopReplica(broker, stops.remove(broker.id()))));
         for (BrokerRegistration broker : live) {
             if (arrived.contains(broker.id())) {

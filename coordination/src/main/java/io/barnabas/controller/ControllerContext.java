@@ -264,7 +264,7 @@ public final class ControllerContext {
         return Collections.unmodifiableMap(completing);
     }
 
-    /** Target replicas by partition, as an operator wrote them to Kafka's old znode; what is done is taken out. */
+    /** The unfinished target replicas by partition from Kafka's old reassignment znode. */
     public Map<TopicPartition, List<Integer>> legacyReassignments() {
         return Collections.unmodifiableMap(legacyReassignments);
     }

@@ -11,7 +11,7 @@ public sealed interface ControllerEffect {
     /** Requests can be sent to this broker from now on. */
     record AddBroker(BrokerRegistration broker) implements ControllerEffect {}
 
-    /** Nothing is to be sent to this broker any more. */
+    /** Stop sending requests to this broker. */
     record RemoveBroker(int brokerId) implements ControllerEffect {}
 
     /** A request to a broker, encoded with that version. */

@@ -24,7 +24,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** The registered brokers are now these. */
+    /** The set of registered brokers has changed. */
     record BrokerChange(List<BrokerRegistration> liveBrokers) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -48,7 +48,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** A broker has answered a LeaderAndIsr: with these it is well, those are on a failed directory. */
+    /** A broker has answered LeaderAndIsr. The offline replicas are in a failed log directory. */
     record LeaderAndIsrResponseReceived(int brokerId, Set<TopicPartition> online, Set<TopicPartition> offline)
             implements ControllerEvent {
         @Override
@@ -82,10 +82,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /**
-     * Follow-up: these members of in-sync sets have been away since the sets were written, and no controller was there to
-     * notice.
-     */
+    /** Follow-up: these in-sync replicas have restarted since their sets were written, while no controller was active. */
     record UnnoticedReturns(Map<TopicPartition, Set<Integer>> returned) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -154,7 +151,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** The topics are now these; for those unknown so far, their replicas. */
+    /** The set of topics has changed. The event contains the assignments of the new ones. */
     record TopicChange(Set<String> topics, List<TopicAssignment> newTopics) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -162,7 +159,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** A topic's replicas are now these: partitions may have been added. */
+    /** A topic's assignment has changed. Partitions may have been added. */
     record PartitionModifications(TopicAssignment topic) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -229,7 +226,7 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Follow-up: in-sync sets or brokers have changed, these may be done. */
+    /** Follow-up: in-sync sets or brokers have changed, so these reassignments may be complete. */
     record ReassignmentsProgressed(Set<TopicPartition> partitions) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {

@@ -39,7 +39,7 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** Every replica of a topic is deleted: the topic goes, its configuration and its mark with it. */
+    /** All replicas of a topic are deleted. The topic, its configuration and its deletion mark are removed. */
     record TopicRemoved(String topic, Set<Integer> partitions) implements Persisted {
         @Override
         public void replay(ControllerContext context) {
@@ -47,7 +47,7 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** The mark for deletion goes, the topic (if there is one) stays. */
+    /** The deletion mark is removed. The topic stays if it exists. */
     record TopicDeletionRefused(String topic) implements Persisted {
         @Override
         public void replay(ControllerContext context) {
@@ -75,15 +75,15 @@ public sealed interface ControllerRecord {
     record LegacyElectionsHeld() implements Persisted {
         @Override
         public void replay(ControllerContext context) {
-            // The znode is all there is.
+            // Only the znode changes.
         }
     }
 
-    /** Notifications of brokers have been dealt with: their znodes go. */
+    /** Notifications of brokers have been handled, and their znodes are deleted. */
     record NotificationsHandled(Kind kind, Set<String> names) implements Persisted {
         @Override
         public void replay(ControllerContext context) {
-            // The znodes are all there is.
+            // Only the znodes change.
         }
 
         /** The type of a notification. */

@@ -30,9 +30,9 @@ import java.util.TreeSet;
 
 /** Builds the controller's requests from its state. */
 final class ControllerRequests {
-    /** Leader epoch in StopReplica and LeaderAndIsr of a topic that is being deleted: beats every other (KIP-570). */
+    /** The leader epoch in StopReplica and LeaderAndIsr for a topic that is being deleted. It overrides any other (KIP-570). */
     private static final int EPOCH_DURING_DELETE = -2;
-    /** Types of requests (KIP-866): a part, as always; or all there is. Sent from version 8 on. */
+    /** The request types of KIP-866: partial as in older versions, or full. Sent from version 8 on. */
     private static final byte TYPE_UNKNOWN = 0;
 
     private static final byte TYPE_FULL = 2;

@@ -22,7 +22,7 @@ public record Decision(List<ControllerRecord> records, List<Notice> notices, Lis
         followUps = List.copyOf(followUps);
     }
 
-    /** Both, this one's first. */
+    /** Combines this decision with another one that follows it. */
     Decision and(Decision other) {
         if (other == NONE || this == NONE) {
             return other == NONE ? this : other;

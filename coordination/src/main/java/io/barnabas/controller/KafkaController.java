@@ -15,7 +15,7 @@ import java.util.Set;
  * The controller's rules. One round, for one event:
  *
  * <ol>
- *   <li>{@link #decide}: what shall follow; reads, changes nothing
+ * <li>{@link #decide}: computes the decision without changing the state
  *   <li>the caller persists {@link Decision#toPersist}, fenced by the controller epoch; if that fails, it drops the
  *       decision and starts over from what the store holds (or resigns)
  *   <li>{@link #replay} applies the records to the state. Nothing else changes it.
@@ -70,12 +70,14 @@ public final class KafkaController {
         return batch.effects();
     }
 
-    /** The answer to a controlled shutdown, once it is replayed: what the broker still leads though others could. */
+    /**
+     * Builds the ControlledShutdown response after the replay. It lists the replicated partitions that the broker still leads.
+     */
     public ControlledShutdownResponseData controlledShutdownResponse(int brokerId, long brokerEpoch) {
         return brokerChanges.controlledShutdownResponse(brokerId, brokerEpoch);
     }
 
-    /** Verdicts on an AlterPartition, to be asked when it is decided. */
+    /** The verdicts on an AlterPartition request. Call when the request is decided. */
     public Optional<List<Errors>> alterPartitionVerdicts(AlterPartitionRequestData request, short version) {
         return alterPartition.verdicts(request, version);
     }
@@ -86,18 +88,18 @@ public final class KafkaController {
         return alterPartition.respond(request, version, verdicts);
     }
 
-    /** Why an election would not elect, asked before it; null where it would. */
+    /** Returns for each partition why the election cannot succeed, or null if it can. Call before the election. */
     public Map<TopicPartition, ApiException> electionVerdicts(ControllerEvent.ReplicaLeaderElection election) {
         return elections.verdicts(election);
     }
 
-    /** Why reassignments cannot begin, to be asked when they are decided; empty where they can. */
+    /** Returns the errors of reassignments that cannot begin. Call when the request is decided. */
     public Map<TopicPartition, Optional<ApiException>> reassignmentVerdicts(
             Map<TopicPartition, Optional<List<Integer>>> targets) {
         return reassignment.verdicts(targets);
     }
 
-    /** The topics (of all, or that one) with partitions that only an unclean election could give a leader. */
+    /** The topics with partitions that only an unclean election could give a leader. Checks the given topic, or all. */
     public Set<String> uncleanElectionCandidates(Optional<String> topic) {
         return elections.uncleanCandidates(topic);
     }

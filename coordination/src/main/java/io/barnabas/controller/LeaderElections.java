@@ -47,7 +47,7 @@ final class LeaderElections {
                         changed, List.of(new Notice.LeadershipChanged(Decision.partitions(changed), false)), List.of());
     }
 
-    /** Why an election would not elect, asked before it; null where it would. */
+    /** Returns for each partition why the election cannot succeed, or null if it can. Call before the election. */
     Map<TopicPartition, ApiException> verdicts(ReplicaLeaderElection election) {
         Map<TopicPartition, ApiException> verdicts = new TreeMap<>();
         Set<TopicPartition> changing = Decision.partitions(onElection(election).records());
@@ -90,8 +90,8 @@ final class LeaderElections {
     }
 
     /**
-     * Broker by broker: of the partitions that prefer it, more than so many in a hundred are led elsewhere, so it gets
-     * back those it can lead. Not while replicas move, which would only be disturbed.
+     * Elects preferred leaders for each broker whose imbalance exceeds this percentage. The imbalance is the share of its
+     * preferred partitions that other brokers lead. Does nothing during reassignments, because it would disturb them.
      */
     Decision onRebalance(int imbalancePercentage) {
         if (!context.partitionsBeingReassigned().isEmpty()) {
@@ -121,14 +121,14 @@ final class LeaderElections {
         return decision(states.electPreferred(candidates));
     }
 
-    /** These topics may be led by replicas out of sync: those that have no leader get one at once. */
+    /** Elects leaders at once for the leaderless partitions of these topics, which allow unclean elections. */
     Decision onUncleanElectionEnabled(Set<String> topics) {
         List<TopicPartition> partitions = new ArrayList<>();
         new TreeSet<>(topics).forEach(topic -> partitions.addAll(context.partitionsOf(topic)));
         return decision(states.electUnclean(withoutLeader(partitions)));
     }
 
-    /** The topics (of all, or that one) with partitions that only an unclean election could give a leader. */
+    /** The topics with partitions that only an unclean election could give a leader. Checks the given topic, or all. */
     Set<String> uncleanCandidates(Optional<String> topic) {
         return states.uncleanCandidates(topic.map(context::partitionsOf).orElseGet(context::partitions));
     }

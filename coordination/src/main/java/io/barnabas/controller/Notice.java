@@ -36,7 +36,7 @@ public sealed interface Notice {
         }
     }
 
-    /** Brokers that know nothing yet get everything. */
+    /** Brokers that have just started get the full state. */
     record BrokersArrived(Set<Integer> brokers) implements Notice {
         @Override
         public void addTo(ControllerBrokerRequestBatch batch) {
@@ -60,7 +60,7 @@ public sealed interface Notice {
         }
     }
 
-    /** These replicas must stop fetching, and, to be deleted, vanish. */
+    /** These replicas must stop fetching, and are deleted if requested. */
     record StopReplicas(Set<PartitionAndReplica> replicas, boolean delete) implements Notice {
         @Override
         public void addTo(ControllerBrokerRequestBatch batch) {
@@ -82,7 +82,7 @@ public sealed interface Notice {
         }
     }
 
-    /** Partitions of these topics have live replicas but none in sync: may one lead nevertheless? */
+    /** These topics have partitions with live replicas but none in sync. Their unclean election setting must be read. */
     record UncleanElectionPossible(Set<String> topics) implements Notice {
         @Override
         public void addTo(ControllerBrokerRequestBatch batch) {

@@ -125,7 +125,7 @@ final class PartitionStateMachine {
                 && isr.stream().noneMatch(r -> context.isReplicaOnline(r, partition));
     }
 
-    /** Preferred leaders back where they can lead. */
+    /** Elects the preferred leaders that can lead. */
     List<ControllerRecord> electPreferred(Collection<TopicPartition> partitions) {
         return changes(partitions, (partition, now) -> preferredLeader(partition, now)
                 .filter(preferred -> preferred != now.leader())
@@ -180,7 +180,7 @@ final class PartitionStateMachine {
         Optional<LeaderAndIsr> next(TopicPartition partition, LeaderAndIsr now);
     }
 
-    /** A rule applied to those partitions that have a state and are not being deleted. */
+    /** Applies a rule to the partitions that have a state and are not being deleted. */
     List<ControllerRecord> changes(Collection<TopicPartition> partitions, Rule rule) {
         List<ControllerRecord> records = new ArrayList<>();
         for (TopicPartition partition : partitions) {
@@ -194,7 +194,7 @@ final class PartitionStateMachine {
         return records;
     }
 
-    /** As this controller writes it; the partition epoch is that of the state it is based on. */
+    /** Returns the state with this controller's epoch. Its partition epoch is that of the previous state. */
     private PartitionRegistration written(LeaderAndIsr leaderAndIsr) {
         return new PartitionRegistration(leaderAndIsr, context.controllerEpoch());
     }

@@ -73,7 +73,7 @@ final class Reassignment {
         return now.reassignTo(target.orElse(now.originReplicas()));
     }
 
-    /** Replicas that only a former target had are dropped at once, if enough others are in sync. */
+    /** Whether the new target would drop all in-sync replicas. Replicas that only the former target had are dropped at once. */
     private boolean losesEverything(TopicPartition partition, ReplicaAssignment now, ReplicaAssignment next) {
         List<Integer> dropped = dropped(now, next);
         return !dropped.isEmpty()
@@ -230,7 +230,7 @@ final class Reassignment {
         return now.isr().containsAll(target) && target.stream().anyMatch(r -> context.isReplicaOnline(r, partition));
     }
 
-    /** Those that are ready go to their targets. */
+    /** Moves the partitions whose reassignment is ready to their target replicas. */
     Decision onProgressed(Collection<TopicPartition> partitions) {
         Set<TopicPartition> ready = new TreeSet<>();
         for (TopicPartition partition : partitions) {
@@ -292,7 +292,7 @@ final class Reassignment {
         return new Decision(records, List.of(new Notice.MetadataChanged(done.keySet())), List.of());
     }
 
-    /** A broker has deleted replicas, or could not: in both cases there is nothing more to wait for. */
+    /** Handles a broker's response to the deletion of replicas. The wait ends whether or not it succeeded. */
     Decision onStopReplicaResponse(int brokerId, Set<TopicPartition> partitions) {
         List<ControllerRecord> records = new ArrayList<>();
         for (TopicPartition partition : new TreeSet<>(partitions)) {

@@ -30,7 +30,7 @@ final class TopicDeletion {
         this.enabled = enabled;
     }
 
-    /** Topics were marked: refuse what does not exist or may not be deleted, queue the rest. */
+    /** Queues the topics that are marked for deletion. Refuses unknown topics, and all topics if deletion is disabled. */
     Decision onMarked(Set<String> topics) {
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> forgotten = new TreeSet<>();
@@ -51,7 +51,7 @@ final class TopicDeletion {
                 records, List.of(new Notice.MetadataChanged(forgotten)), List.of(new ResumeTopicDeletions()));
     }
 
-    /** Starts what can be started, and removes what is done. */
+    /** Starts the deletions that can start, and removes the topics whose replicas are deleted. */
     Decision resume() {
         List<ControllerRecord> records = new ArrayList<>();
         Set<PartitionAndReplica> started = new HashSet<>();
@@ -115,7 +115,7 @@ final class TopicDeletion {
         return records;
     }
 
-    /** These brokers are back: what could not be deleted there may be tried again. */
+    /** Retries the failed deletions on these brokers, which have restarted. */
     List<ControllerRecord> onBrokerStartup(Collection<Integer> brokers) {
         List<ControllerRecord> records = new ArrayList<>();
         context.deletions().forEach((replica, state) -> {

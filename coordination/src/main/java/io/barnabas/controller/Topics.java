@@ -46,8 +46,8 @@ final class Topics {
     }
 
     /**
-     * Partitions may have been added. The controller itself writes the replicas of known partitions, so this can only
-     * be an older state of them.
+     * Handles partitions that were added to a topic. It ignores the replicas of known partitions. The controller writes those
+     * itself, so the data that was read can only be older.
      */
     Decision onPartitionModifications(TopicAssignment topic) {
         TopicAssignment known = context.topics().get(topic.topic());
@@ -72,7 +72,7 @@ final class Topics {
         return new Decision(records, List.of(), newPartitions(added));
     }
 
-    /** A topic of the same name, made after the other was deleted. */
+    /** Whether the topic was deleted and created again with the same name. */
     private static boolean isAnother(TopicAssignment known, TopicAssignment topic) {
         return known.topicId().isPresent()
                 && topic.topicId().isPresent()

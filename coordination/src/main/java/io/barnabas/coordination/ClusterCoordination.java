@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One broker's tie to the cluster: its session, its registration, and the services that live in the store.
+ * Connects one broker to the cluster. It provides the session, the registration, and the services based on the store.
  *
  * <p>Order of use: {@link #clusterId}, {@link #generateBrokerId} when broker.id is -1, {@link #registerBroker}, {@link
  * #startController}. Methods marked "blocks" are for start-up only. Every future may complete on the store's thread:
@@ -33,7 +33,7 @@ public interface ClusterCoordination extends AutoCloseable {
      *
      * <p>After a lost session the broker registers again with a new epoch: see {@link SessionListener}.
      *
-     * @return the broker epoch; fails with {@link CoordinationException}, whose message names id, address and cure
+     * @return the broker epoch; fails with {@link CoordinationException}, whose message names the id, the address and the fix
      */
     CompletableFuture<Long> registerBroker(BrokerRegistration registration);
 
@@ -95,7 +95,7 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     void announceLogDirFailure(int brokerId);
 
-    /** Called on the store's thread: only enqueue. */
+    /** Adds a listener. It is called on the store's thread and must only enqueue. */
     void addSessionListener(SessionListener listener);
 
     /** Resigns, withdraws the registration by ending the session, and frees threads. Blocks a few seconds at most. */

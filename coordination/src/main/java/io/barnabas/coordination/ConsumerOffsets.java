@@ -4,8 +4,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Offsets that consumers from before Kafka 0.8.2 keep in the store ({@code /consumers}): what OffsetCommit and OffsetFetch
- * of version 0 mean. Futures complete on the store's thread.
+ * The offsets that consumers before Kafka 0.8.2 keep in the store ({@code /consumers}). Version 0 of OffsetCommit and OffsetFetch
+ * uses them. Futures complete on the store's thread.
  */
 public interface ConsumerOffsets {
     /** The offset, empty when there is none. */

@@ -49,7 +49,7 @@ public interface Controller {
     CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(
             AlterPartitionReassignmentsRequestData request);
 
-    /** ListPartitionReassignments (KIP-455): what is under way; of all topics when the request names none. */
+    /** ListPartitionReassignments (KIP-455): lists the ongoing reassignments, of all topics if the request names none. */
     CompletableFuture<ListPartitionReassignmentsResponseData> listPartitionReassignments(
             ListPartitionReassignmentsRequestData request);
 

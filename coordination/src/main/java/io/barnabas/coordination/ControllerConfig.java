@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param interBrokerProtocolVersion inter.broker.protocol.version, e.g. {@code 3.9-IV0}; chooses request versions
  * @param deleteTopicEnable delete.topic.enable
  * @param uncleanLeaderElectionEnable unclean.leader.election.enable, the default of topics without an override
- * @param rebalance how leaders go back to where they are preferred
+ * @param rebalance the settings of automatic preferred leader elections
  */
 public record ControllerConfig(
         int brokerId,

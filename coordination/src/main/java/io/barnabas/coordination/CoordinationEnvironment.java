@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param uuids fresh ids of clusters and topics
  * @param probe whether a broker's address answers
  * @param memory the last registration of this broker
- * @param threads where everything that does not happen on the caller's thread happens, and later
+ * @param threads run background and delayed tasks
  * @param metrics gets the values of the controller
  */
 public record CoordinationEnvironment(

@@ -1,6 +1,6 @@
 package io.barnabas.coordination;
 
-/** The store cannot be used as asked. The message is one line for the operator: what, where, and what to do. */
+/** Thrown when the store cannot be used. The one-line message tells the operator what failed, where, and how to fix it. */
 public class CoordinationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

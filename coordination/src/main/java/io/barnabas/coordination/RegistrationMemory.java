@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 public interface RegistrationMemory {
     OptionalLong lastBrokerEpoch();
 
-    /** Best effort: a memory that cannot be written costs the next restart a wait, nothing more. */
+    /** Best effort. If the write fails, the next restart only has to wait longer. */
     void remember(long brokerEpoch);
 
     /** Remembers nothing. */

@@ -2,7 +2,7 @@ package io.barnabas.coordination;
 
 /** Receives events of this broker's session, in order and on the store's thread. Implementations must only enqueue. */
 public interface SessionListener {
-    /** No connection just now; the session may still live. Stop deciding anything the store should confirm. */
+    /** The connection is lost, but the session may still be alive. Stop making decisions that the store must confirm. */
     default void onSuspended() {}
 
     /** Connected again in the same session: nothing was lost. */

@@ -73,7 +73,7 @@ public record ConfigEntity(String path) {
         return encoded.equals(DEFAULT) ? null : Sanitizer.desanitize(encoded);
     }
 
-    // Written out, because the JVM needs 10 to 30 ms to generate these methods, and every start of a broker calls them.
+    // Handwritten, because every broker start calls these methods and the JVM needs 10 to 30 ms to generate them.
     @Override
     public boolean equals(Object other) {
         return other instanceof ConfigEntity that && path.equals(that.path);

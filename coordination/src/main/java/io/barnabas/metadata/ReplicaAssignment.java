@@ -35,7 +35,7 @@ public record ReplicaAssignment(List<Integer> replicas, List<Integer> addingRepl
         return without(replicas, addingReplicas);
     }
 
-    /** The way from the origin to a target: target and origin together, what is added and what is removed. */
+    /** Returns the assignment during a reassignment to this target, with the replicas to add and to remove. */
     public ReplicaAssignment reassignTo(List<Integer> target) {
         List<Integer> origin = originReplicas();
         List<Integer> all = new ArrayList<>(target);

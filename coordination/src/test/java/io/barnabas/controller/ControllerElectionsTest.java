@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Elections that are asked for or due, failed directories, and what brokers notify of. */
+/** Tests requested and scheduled elections, failed directories, and notifications of brokers. */
 class ControllerElectionsTest {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
     private static final TopicPartition T1 = new TopicPartition("t", 1);

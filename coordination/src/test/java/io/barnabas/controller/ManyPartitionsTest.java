@@ -27,12 +27,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Ten thousand partitions: what happens to a broker costs what it holds, in one request to each of the others. */
+/** With ten thousand partitions, a broker's change costs only as much as its own partitions, and one request per other broker. */
 class ManyPartitionsTest {
     private static final int TOPICS = 100;
     private static final int PARTITIONS_OF_EACH = 100;
     private static final int BROKERS = 5;
-    /** Generous: it takes some hundred milliseconds, and a walk over all partitions for each of them takes minutes. */
+    /** Generous. The test takes some hundred milliseconds, but minutes if each partition causes a scan of all partitions. */
     private static final long LIMIT_MS = 15_000;
 
     private final KafkaController controller =

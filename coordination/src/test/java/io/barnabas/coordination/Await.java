@@ -21,7 +21,7 @@ public final class Await {
         }
     }
 
-    /** Lets other threads run for about that long; for what wants chance, not for what waits. */
+    /** Lets other threads run for about this long. Use it to vary the timing, not to wait for a condition. */
     public static void pause(int ms) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }

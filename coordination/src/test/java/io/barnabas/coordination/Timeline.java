@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Time that passes when the test says so, and any number of loops that live in it, all on the test's thread. */
+/** A clock that the test advances, with any number of event loops. Everything runs on the test's thread. */
 public final class Timeline {
     private final PriorityQueue<Task> tasks = new PriorityQueue<>();
     private long nowMs;

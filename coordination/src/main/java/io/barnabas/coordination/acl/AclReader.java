@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** Reads ACLs from the store. */
 final class AclReader {
-    /** The entries of a pattern whose node cannot be decoded: it may have contained a denial. */
+    /** Denies everything. Used for a pattern whose znode cannot be decoded, because it may have contained a denial. */
     static final Set<AccessControlEntry> CLOSED = Set.of(new AccessControlEntry(
             AccessControlEntry.EVERYBODY, AccessControlEntry.ANY_HOST, AclOperation.ALL, AclPermissionType.DENY));
 

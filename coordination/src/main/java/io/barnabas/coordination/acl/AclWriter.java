@@ -74,7 +74,7 @@ final class AclWriter {
         return entries.isEmpty() ? Write.delete(path, version) : Write.setData(path, AclZNode.encode(entries), version);
     }
 
-    /** Prepares another attempt, or fails if there is no hope. */
+    /** Prepares another attempt, or fails if the error is not retriable. */
     private CompletableFuture<Void> retry(Throwable thrown) {
         Code code = MetadataStoreException.codeOf(thrown);
         if (code == Code.NO_NODE) {

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class BrokerRegistry {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zk.KafkaZkClient");
     private static final int MAX_ATTEMPTS = 20;
-    /** ZooKeeper ends sessions in whole ticks, so a little later than promised. */
+    /** ZooKeeper expires sessions on whole ticks, so a little after the session time-out. */
     private static final long EXPIRY_SLACK_MS = 6_000;
 
     private final MetadataStore store;
@@ -210,7 +210,7 @@ final class BrokerRegistry {
     }
 
     private CompletableFuture<Optional<String>> anyAnswers(BrokerRegistration ours, BrokerRegistration theirs) {
-        // An address we announce ourselves would answer with our own voice, and prove nothing.
+        // Skip this broker's own addresses. This process would answer there, which proves nothing.
         List<String> own = ours.endPoints().stream().map(EndPoint::address).toList();
         List<EndPoint> others = theirs.endPoints().stream()
                 .filter(endPoint -> !own.contains(endPoint.address()))

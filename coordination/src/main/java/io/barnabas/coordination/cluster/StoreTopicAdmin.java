@@ -35,7 +35,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Topics in the store: what brokers do when a client asks; the controller sees the nodes and acts. */
+/** Creates, extends and deletes topics by writing their znodes. The controller watches the znodes and does the rest. */
 final class StoreTopicAdmin implements TopicAdmin {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zk.AdminZkClient");
 
@@ -91,7 +91,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         return write(topic, assignment).thenApply(nothing -> created);
     }
 
-    /** Everything that can be wrong with a new topic, in Kafka's order; then where its replicas go. */
+    /** Validates a new topic with Kafka's order of checks, and returns its replica assignment. */
     private Map<Integer, List<Integer>> plan(NewTopic topic, ClusterView cluster, Set<String> taken) {
         if (cluster.topics().contains(topic.name())) {
             throw exists(topic.name(), cluster.deleting().contains(topic.name()));
@@ -168,13 +168,13 @@ final class StoreTopicAdmin implements TopicAdmin {
         return Futures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     if (node == null) {
-                        // A configuration without a topic: left by a tool, or by a creation cut in half elsewhere.
+                        // The configuration exists without its topic. A tool or an interrupted creation has left it.
                         return code == Code.NODE_EXISTS
                                 ? store.multi(creation).thenApply(results -> null)
                                 : CompletableFuture.failedFuture(thrown);
                     }
-                    // After a lost reply, the topic id shows whether this request created the topic. Without topic ids,
-                    // its assignment shows it.
+                    // After a lost reply, the topic id shows whether this request created the topic.
+                    // Without topic ids, the assignment shows it.
                     TopicAssignment found = TopicZNode.decode(topic, node.data());
                     boolean ours = assignment.topicId().isPresent()
                             ? found.topicId().equals(assignment.topicId())
@@ -288,7 +288,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         return new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + topic + "' does not exist.");
     }
 
-    /** What failed and why, without the futures' wrappings; a silent store is a time-out for the client. */
+    /** Unwraps the cause of a failure. If the store did not answer, the client gets REQUEST_TIMED_OUT. */
     private static <T> CompletableFuture<T> unwrapped(CompletableFuture<T> future) {
         return future.exceptionallyCompose(thrown -> {
             Throwable cause = Futures.cause(thrown);

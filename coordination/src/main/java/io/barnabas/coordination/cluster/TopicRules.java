@@ -38,7 +38,7 @@ final class TopicRules {
         }
     }
 
-    /** A layout given by hand for a new topic. Its brokers need not live, nor exist: so it is in Kafka. */
+    /** Checks a manual assignment for a new topic. As in Kafka, its brokers need not be alive or exist. */
     static void throwIfInvalidAssignment(Map<Integer, List<Integer>> assignments) {
         TreeSet<Integer> partitions = new TreeSet<>(assignments.keySet());
         if (partitions.first() != 0 || partitions.last() != partitions.size() - 1) {
@@ -55,7 +55,7 @@ final class TopicRules {
         }
     }
 
-    /** A layout given by hand for partitions added to a topic. */
+    /** Checks a manual assignment for partitions that are added to a topic. */
     static void throwIfInvalidExtension(
             List<List<Integer>> assignments,
             int firstPartition,

@@ -121,7 +121,7 @@ final class AdminNodes {
                 (name, node) -> decoded(node, data -> decode.apply(name, data)).ifPresent(then));
     }
 
-    /** The notifications there are; nothing follows when there are none. */
+    /** Reads the current notifications and passes them on, if there are any. */
     private void notifications(
             String parent, Runnable look, Predicate<String> isOne, Consumer<Map<String, Node>> then) {
         CompletableFuture<List<String>> names =

@@ -31,7 +31,7 @@ final class ClusterNews {
     private final ClusterReader reader;
     private final List<Runnable> early = new ArrayList<>();
     private List<BrokerRegistration> registered = List.of();
-    /** Of those, the ones that take no orders. */
+    /** The registered brokers that do not answer the controller's requests. */
     private final Map<Integer, BrokerRegistration> unreachable = new TreeMap<>();
 
     private boolean loaded;

@@ -83,8 +83,8 @@ final class ClusterReader {
                             () -> TopicPartitionZNode.decode(partition, node.data(), version))
                     .orElseGet(() -> offline(controllerEpoch, version));
             states.put(partition, state);
-            // A registration's epoch is the id of the transaction that created it. If it is larger than that of the
-            // state, the broker has restarted since.
+            // A registration's epoch is the id of the transaction that created it. If it is larger than the state's
+            // transaction id, the broker has restarted since.
             Set<Integer> away = new TreeSet<>(state.leaderAndIsr().isr());
             away.removeIf(id -> epochs.getOrDefault(id, 0L) <= node.stat().mzxid());
             if (!away.isEmpty()) {

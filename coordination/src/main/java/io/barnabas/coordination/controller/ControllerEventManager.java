@@ -8,8 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controller's one thread. Everything that touches the controller runs here, one piece at a time, and none of it
- * waits for anything.
+ * The controller's single thread. All controller code runs here, one event at a time, and never blocks.
  *
  * <p>There are two kinds of events. Notifications of the store, the session and brokers' responses are limited by their
  * number of sources. Requests of clients are refused when too many wait.
@@ -31,7 +30,7 @@ final class ControllerEventManager {
         this.loop = loop;
     }
 
-    /** News: always taken. */
+    /** Queues a notification. It is never refused because of the queue's length. */
     void put(Runnable event) {
         if (closed) {
             return;
@@ -43,7 +42,7 @@ final class ControllerEventManager {
         }
     }
 
-    /** News from the clock: put in a while. */
+    /** Queues an event after a delay. */
     void putLater(Runnable event, long delayMs) {
         if (closed) {
             return;
@@ -55,7 +54,7 @@ final class ControllerEventManager {
         }
     }
 
-    /** A request: false when too many wait. */
+    /** Queues a request. Returns false if too many wait or the manager is closed. */
     boolean offer(Runnable request) {
         if (closed) {
             return false;

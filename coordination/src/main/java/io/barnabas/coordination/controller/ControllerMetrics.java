@@ -34,7 +34,7 @@ final class ControllerMetrics {
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile ClusterCounts counts = ClusterCounts.NONE;
     private volatile ControllerActivity activity = ControllerActivity.IDLE;
-    /** The present event and its follow-ups, as far as they are not applied. */
+    /** The number of events that are not applied yet: the current one and its follow-ups. */
     private int unfinished;
 
     private long beganNs;
@@ -112,7 +112,7 @@ final class ControllerMetrics {
         }
     }
 
-    /** The controller starts over or ends. So many events do not happen. */
+    /** Called with the number of dropped events when the controller reloads its state or resigns. */
     void onDropped(int events) {
         waiting.addAndGet(-events);
         unfinished = 0;
@@ -133,7 +133,7 @@ final class ControllerMetrics {
         }
     }
 
-    /** The numbers of the cluster are these now. */
+    /** Updates the cluster's counts. */
     void onCounts(ClusterCounts now) {
         counts = now;
     }

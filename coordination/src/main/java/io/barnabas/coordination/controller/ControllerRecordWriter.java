@@ -29,12 +29,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes the controller's records, every transaction fenced by the version of {@code /controller_epoch}. Many records
- * share a transaction and transactions are sent without waiting for each other: a thousand partitions are a handful of
- * round trips on the wire at once.
+ * Writes the controller's records. The version of {@code /controller_epoch} fences every transaction. Many records share a
+ * transaction, and transactions are pipelined, so a thousand partitions need only a few concurrent requests.
  */
 final class ControllerRecordWriter {
-    /** Records per transaction; a thousand bytes each at worst stay well below the server's limit of a request. */
+    /** Records per transaction. With at most 1,000 bytes each, they stay well below the server's request limit. */
     private static final int RECORDS_PER_MULTI = 300;
 
     private final MetadataStore store;
@@ -98,7 +97,7 @@ final class ControllerRecordWriter {
                 .toList();
     }
 
-    /** Gives a topic of the time before topic ids one (KIP-516). */
+    /** Assigns an id to a topic that was created without one (KIP-516). */
     CompletableFuture<TopicAssignment> assignTopicId(TopicAssignment topic, int version, Uuid topicId) {
         TopicAssignment identified = topic.withTopicId(topicId);
         return fenced.multi(
@@ -126,7 +125,7 @@ final class ControllerRecordWriter {
             chunk.forEach(r -> creates.addAll(createPartition(r)));
             writes.add(fenced.multi(creates)
                     .exceptionallyCompose(thrown ->
-                            // A partition's folder without a state: another controller was cut short. One by one, then.
+                            // An interrupted controller left a partition without a state. Create one by one.
                             MetadataStoreException.codeOf(thrown) == Code.NODE_EXISTS
                                     ? createOneByOne(chunk)
                                     : CompletableFuture.failedFuture(thrown)));
@@ -166,7 +165,7 @@ final class ControllerRecordWriter {
                         deletes.add(fenced.deleteLeniently(paths));
                     }
                     deletes.add(removeExtraConfigs(topic));
-                    // The mark goes last, so that a deletion cut short is taken up again.
+                    // The deletion mark is removed last, so that an interrupted deletion is resumed.
                     deletes.add(fenced.deleteLeniently(List.of(
                             TopicPartitionZNode.partitionsPath(topic),
                             TopicZNode.path(topic),
@@ -176,7 +175,7 @@ final class ControllerRecordWriter {
                 });
     }
 
-    /** Few topics have them. */
+    /** Checks first whether the znode exists, because few topics have one. */
     private CompletableFuture<Void> removeExtraConfigs(String topic) {
         String path = ExtraTopicConfigZNode.path(topic);
         return store.exists(path, null)

@@ -50,7 +50,7 @@ final class ControllerTerm {
     private static final Logger STATE_CHANGES = LoggerFactory.getLogger("state.change.logger");
     private static final long MIN_RELOAD_PAUSE_MS = 250;
     private static final long MAX_RELOAD_PAUSE_MS = 30_000;
-    /** A new controller lets brokers find each other before it moves leaders about. */
+    /** A new controller gives brokers time to connect to each other before it rebalances leaders. */
     private static final long FIRST_REBALANCE_MS = 5_000;
     /** Counting looks at all partitions, so it follows a change after this time, and then only once. */
     private static final long COUNT_DELAY_MS = 500;
@@ -73,7 +73,7 @@ final class ControllerTerm {
     private boolean suspended;
     private boolean ended;
     private boolean countScheduled;
-    /** Moves with every reading of everything: what belongs to an older one is ignored. */
+    /** Incremented with every load of the cluster's state. Callbacks of an older load are ignored. */
     private int generation;
     /** Doubles while reading everything again does not help, for example because a znode has invalid data. */
     private long reloadPauseMs = MIN_RELOAD_PAUSE_MS;
@@ -205,7 +205,7 @@ final class ControllerTerm {
         }
     }
 
-    /** @param onDecide called when the event is decided; gives what computes the answer once it is replayed */
+    /** @param onDecide called when the event is decided; returns a supplier that computes the answer after the replay */
     @SuppressWarnings("unchecked")
     <T> CompletableFuture<T> submit(ControllerEvent event, Function<KafkaController, Supplier<T>> onDecide) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
@@ -219,7 +219,7 @@ final class ControllerTerm {
         return Optional.ofNullable(kafka);
     }
 
-    /** Topics (all, or that one) may have got the right to be led by replicas out of sync. */
+    /** Called when unclean elections may have been enabled for one topic, or for all if it is empty. */
     void onUncleanElectionConfigChanged(Optional<String> topic) {
         if (kafka != null) {
             maybeElectUncleanly(kafka.uncleanElectionCandidates(topic));
@@ -370,7 +370,7 @@ final class ControllerTerm {
         }
     }
 
-    /** This term as of one reading of everything. */
+    /** The context of this term for one load of the cluster's state. */
     private final class LoadedTerm implements TermContext {
         private final int ofGeneration;
 

@@ -39,7 +39,7 @@ final class ReassignmentMessages {
                 .setErrorMessage(Errors.NOT_CONTROLLER.message());
     }
 
-    /** Target replicas by partition; none where a reassignment is to be cancelled. */
+    /** Target replicas by partition. An empty Optional cancels the partition's reassignment. */
     static Map<TopicPartition, Optional<List<Integer>>> targets(AlterPartitionReassignmentsRequestData request) {
         Map<TopicPartition, Optional<List<Integer>>> targets = new TreeMap<>();
         request.topics().forEach(topic -> topic.partitions()

@@ -233,7 +233,7 @@ public final class StoreController implements Controller {
         events.close();
     }
 
-    /** Runs a request in the present term; the refusal is the answer when there is none, or when it ends meanwhile. */
+    /** Runs a request in the current term. Returns the refusal if there is no term, or if it ends first. */
     private <T> CompletableFuture<T> request(T refused, Function<ControllerTerm, CompletableFuture<T>> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         boolean taken = active
@@ -282,7 +282,7 @@ public final class StoreController implements Controller {
                 }));
     }
 
-    /** A watch on the controller's node, null while there is one. */
+    /** Returns a new watch on the controller's znode, or null if one is already set. */
     private Watch watch() {
         if (watched) {
             return null;
@@ -346,7 +346,7 @@ public final class StoreController implements Controller {
         }
     }
 
-    /** The node was made, changed or deleted; operators delete it to have a new election. */
+    /** Called when the controller's znode was created, changed or deleted. Operators delete it to force an election. */
     private void onControllerChange() {
         ControllerTerm current = round;
         if (current == null) {

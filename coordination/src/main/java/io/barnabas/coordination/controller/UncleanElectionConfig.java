@@ -28,7 +28,7 @@ final class UncleanElectionConfig {
         this.configured = configured;
     }
 
-    /** Those of the topics where it is on. */
+    /** Returns the topics among these that allow unclean elections. */
     CompletableFuture<Set<String>> enabled(Collection<String> topics) {
         CompletableFuture<Map<String, String>> broker = configs.read(ConfigEntity.broker(brokerId));
         CompletableFuture<Map<String, String>> cluster = configs.read(ConfigEntity.defaultBroker());

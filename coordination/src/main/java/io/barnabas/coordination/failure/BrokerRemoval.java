@@ -39,7 +39,7 @@ final class BrokerRemoval {
 
     private record Reading(Situation situation, Node epoch, Node controller) {}
 
-    /** The broker in office now. */
+    /** Reads the id of the current controller. */
     CompletableFuture<OptionalInt> controller() {
         return readController().thenApply(BrokerRemoval::controllerId);
     }

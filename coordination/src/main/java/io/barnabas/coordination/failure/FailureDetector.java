@@ -45,7 +45,7 @@ public final class FailureDetector {
     private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
     /** How often a reported broker is checked until it is removed. */
     private static final long REPEAT_MS = 500;
-    /** Answers that end a suspicion. More than one: of a dying process the connections go first, the listener last. */
+    /** The number of accepted connections that ends a suspicion. A dying process closes its listener last, so one is too few. */
     private static final int ANSWERS = 2;
     /** The number of checks of a reported broker after which other brokers may remove it too. */
     private static final int PATIENCE = 4;
@@ -220,7 +220,7 @@ public final class FailureDetector {
         }
     }
 
-    /** What another broker reports is a hint like any other. */
+    /** Treats the reports of other brokers as hints to check the reported broker. */
     private void checkReports() {
         for (Peer peer : List.copyOf(peers.values())) {
             if (marks.isReported(peer.broker.id(), peer.broker.epoch())) {
@@ -345,7 +345,7 @@ public final class FailureDetector {
         return new Situation(self, BrokerRemoval.epochs(brokers.live()), controller, marks.all());
     }
 
-    /** Not removed. Check now what has changed. */
+    /** Called when the broker was not removed. Decides again if the state has changed meanwhile. */
     private void judged(Peer peer, Verdict verdict) {
         peer.judging = false;
         tell(peer, verdict);
@@ -364,8 +364,8 @@ public final class FailureDetector {
             removal.remove(self, brokerId, peer.broker.epoch(), waited).whenComplete(loop.inLife((verdict, thrown) -> {
                 if (thrown != null) {
                     peer.judging = false;
-                    // Another broker was faster, or a reply is lost. The next check or the notification of the removal
-                    // will show it.
+                    // Another broker was faster, or a reply was lost.
+                    // The next check or the notification of the removal will show which.
                     LOG.info(
                             "Could not remove the registration of broker {}, retrying: {}",
                             brokerId,

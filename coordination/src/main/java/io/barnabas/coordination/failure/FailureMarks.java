@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class FailureMarks {
     private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
     private static final long RETRY_MS = 500;
-    /** Sessions' lengths for which a broker that was removed alive is left alone. */
+    /** The number of session time-outs for which a wrongly removed broker is not removed again. */
     private static final int SPARED_SESSIONS = 10;
 
     private final MetadataStore store;
@@ -81,7 +81,7 @@ public final class FailureMarks {
         leaving = true;
     }
 
-    /** What was in the folder when it was last read. */
+    /** The marks from the last read. */
     Set<Mark> all() {
         return marks;
     }
@@ -121,7 +121,7 @@ public final class FailureMarks {
     }
 
     static Set<Mark> parse(List<String> names) {
-        // In one order everywhere and always: what is done to them one by one shows outside.
+        // Sorted, because the order in which marks are handled is visible and must be deterministic.
         Set<Mark> marks = new LinkedHashSet<>();
         new TreeSet<>(names).forEach(name -> FailureDetectionZNode.parse(name).ifPresent(marks::add));
         return marks;

@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * removes it. The rules use only state that all brokers see, and no clock.
  *
  * <ul>
- *   <li>A broker that objects is alive. A broker that was once removed while it was alive is never removed again.
+ * <li>A broker that objects is alive. A broker that was removed while it was alive is not removed again as long as its SPARED
+ * mark exists.
  *   <li>A broker without a detector, like Apache's, cannot object. Only its session counts.
  *   <li>Two brokers must have found it dead, or one if there is no other.
  *   <li>The active controller removes it. If the controller is suspected or runs no detector, the lowest broker id that
@@ -28,13 +29,13 @@ final class FailureRules {
         NOT_SUSPECTED,
         /** It runs no detector, and could not object: its session alone decides. */
         CANNOT_OBJECT,
-        /** It was removed once while it lived: its session alone decides. */
+        /** It was recently removed while it was alive, so only its session decides. */
         SPARED,
         /** It has marked itself as alive. */
         OBJECTED,
         /** More brokers must find the same first. */
         TOO_FEW_WITNESSES,
-        /** True, but another broker's to do. */
+        /** The failure is confirmed, but another broker removes the registration. */
         ANOTHER_JUDGES,
         /** This broker removes it. */
         REMOVE
@@ -45,8 +46,8 @@ final class FailureRules {
      *
      * @param self this broker
      * @param live epochs of the registered brokers by id
-     * @param controller the broker in office
-     * @param marks what lies in the folder
+     * @param controller the current controller
+     * @param marks all marks in the store
      */
     record Situation(int self, Map<Integer, Long> live, OptionalInt controller, Set<Mark> marks) {
         private boolean has(Kind kind, int brokerId) {
@@ -62,12 +63,12 @@ final class FailureRules {
             return has(Kind.ALIVE, brokerId);
         }
 
-        /** Any epoch: the mark outlives the registration that followed the removed one. */
+        /** The epoch does not matter, because the mark also protects the registrations after the removed one. */
         boolean isSpared(int brokerId) {
             return marks.stream().anyMatch(m -> m.kind() == Kind.SPARED && m.brokerId() == brokerId);
         }
 
-        /** Who reports it, about its present epoch and in their own. */
+        /** The brokers that report this one. A report counts only if it has the current epochs of both brokers. */
         Set<Integer> witnesses(int brokerId) {
             Set<Integer> witnesses = new TreeSet<>();
             Long epoch = live.get(brokerId);

@@ -72,7 +72,7 @@ final class HeldConnections {
         return thread;
     }
 
-    /** One of them, from the wish to its end. */
+    /** One connection, from the attempt to connect until it is closed. */
     private final class Connection implements CompletionHandler<Integer, Void> {
         private final Runnable onEnd;
         private final ByteBuffer ignored = ByteBuffer.allocate(64);
@@ -131,7 +131,7 @@ final class HeldConnections {
             end();
         }
 
-        /** The other side's doing. */
+        /** Called when the peer has closed the connection or it has failed. */
         void end() {
             if (close()) {
                 onEnd.run();

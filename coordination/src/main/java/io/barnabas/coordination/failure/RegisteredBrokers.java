@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The registrations of all brokers. Every broker follows them, so only what has changed is read: whole readings would grow
- * with the square of the cluster. Touched on the loop only.
+ * Tracks the registrations of all brokers. It reads only changes, because every broker does this and full reads would grow with
+ * the square of the cluster's size. Used only on the loop.
  */
 final class RegisteredBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);

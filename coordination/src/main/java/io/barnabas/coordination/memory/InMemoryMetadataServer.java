@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The tree behind any number of {@link InMemoryMetadataStore} sessions. Transactions are serial: every method holds the
- * monitor, and what follows from it (answers, watches) goes to the executor.
+ * The znode tree that {@link InMemoryMetadataStore} sessions share. Transactions are serial, because every method holds the
+ * monitor. Responses and watches run on the executor.
  */
 public final class InMemoryMetadataServer {
     private static final int SESSION_TIMEOUT_MS = 18_000;
@@ -72,7 +72,7 @@ public final class InMemoryMetadataServer {
     }
 
     /**
-     * A client with a session of its own and a way of its own to and from here.
+     * Connects a client with its own session and its own executors for requests and responses.
      *
      * @param toServer carries requests; keeps their order, may take its time
      * @param toClient carries answers and watches; keeps their order, may take its time
@@ -163,7 +163,7 @@ public final class InMemoryMetadataServer {
         return results;
     }
 
-    /** Ends a session: its ephemeral nodes go, and its watches. */
+    /** Ends a session, and removes its ephemeral nodes and watches. */
     synchronized void endSession(InMemoryMetadataStore session, long sessionId) {
         sessions.remove(sessionId);
         dataWatches.values().forEach(watchers -> watchers.removeIf(w -> w.session() == session));

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One client of an {@link InMemoryMetadataServer}, with hooks for everything that can go wrong on the way there. What is
- * under way when the connection breaks may have happened or not: reads are repeated, writes fail.
+ * A client of an {@link InMemoryMetadataServer}, with hooks to inject faults. A request that is in flight when the connection
+ * breaks may or may not have been applied. Reads are then repeated, and writes fail.
  */
 public final class InMemoryMetadataStore implements MetadataStore {
     private final InMemoryMetadataServer server;
@@ -37,7 +37,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
     private int repliesToLose;
     private int requestsToLose;
 
-    /** Something asked of the server. */
+    /** A request to the server. */
     private record Operation<T>(CompletableFuture<T> answer, Supplier<T> work, String path, Kind kind) {
         @Override
         public boolean equals(Object other) {
@@ -284,7 +284,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     private <T> void serve(Operation<T> operation, long ofSession, int ofConnection) {
-        // What an ended session sent is not done, and its connection is closed without an answer.
+        // The server drops requests of an ended session without a response.
         if (!server.isLive(ofSession)) {
             return;
         }

@@ -48,7 +48,7 @@ public final class AssignmentWriter {
         try {
             targets = ReassignPartitionsZNode.decode(node.data());
         } catch (IllegalArgumentException e) {
-            // An operator has written nonsense over it meanwhile, which is the operator's to take away.
+            // An operator has written invalid data meanwhile. The operator must remove it.
             return Optional.empty();
         }
         boolean any = targets.keySet().removeAll(done);

@@ -49,7 +49,7 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
         });
     }
 
-    /** In ascending order; other names are not brokers'. */
+    /** Returns the broker ids in ascending order. Ignores names that are not numbers. */
     public static Set<Integer> brokerIds(List<String> names) {
         Set<Integer> ids = new TreeSet<>();
         names.stream()

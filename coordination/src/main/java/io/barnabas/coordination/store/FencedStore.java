@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The store as one controller may write it: every transaction carries the version of {@code /controller_epoch} that
- * came with its election, and fails as a whole once another has been elected.
+ * Fences the writes of one controller. Every transaction checks the version of {@code /controller_epoch} from its election, and
+ * fails as a whole after another controller has been elected.
  */
 public final class FencedStore {
     private static final int MAX_ATTEMPTS = 10;
@@ -55,7 +55,7 @@ public final class FencedStore {
                         : Futures.orElse(multi(List.of(Write.create(path, data))), Code.NODE_EXISTS, null));
     }
 
-    /** All at once; where some are missing already, one by one. */
+    /** Deletes the znodes in one transaction, or one by one if some are already missing. */
     public CompletableFuture<Void> deleteLeniently(List<String> paths) {
         // Any version: whatever their last state is, the controller epoch protects the write.
         List<Write> deletes = paths.stream()

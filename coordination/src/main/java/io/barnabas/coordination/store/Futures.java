@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Small steps over the store's futures. */
+/** Helper methods for the store's futures. */
 public final class Futures {
     private Futures() {}
 
@@ -18,7 +18,7 @@ public final class Futures {
         return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
     }
 
-    /** The value, or another when the store answered with that code. */
+    /** Returns the future's value, or {@code other} if the store answers with this code. */
     public static <T> CompletableFuture<T> orElse(CompletableFuture<T> future, Code code, T other) {
         return future.handle((value, thrown) -> {
             if (thrown == null) {
@@ -53,7 +53,7 @@ public final class Futures {
         });
     }
 
-    /** What went wrong, out of the wrappings of futures. */
+    /** Returns the cause of a failure without the exceptions that futures wrap around it. */
     public static Throwable cause(Throwable thrown) {
         Throwable cause = thrown;
         while ((cause instanceof CompletionException || cause instanceof java.util.concurrent.ExecutionException)

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The store that keeps the cluster's agreement: a tree of small versioned nodes, written in transactions, with
- * ephemeral nodes that live as long as the session that made them, and watches that fire once.
+ * The store of the cluster's shared state: a tree of small versioned nodes that are written in transactions. Ephemeral nodes last
+ * as long as the session that created them. Watches fire once.
  *
  * <p>Contract of the futures: they complete on the store's own thread, in the order the store answered; continuations
  * must not block. Failures are {@link MetadataStoreException}s.
@@ -131,7 +131,7 @@ public interface MetadataStore extends AutoCloseable {
 
     CompletableFuture<List<String>> children(String path, Watch watch);
 
-    /** All of the writes or none of them. The failure names the first write that could not be done. */
+    /** Applies all of the writes or none. The failure names the first write that could not be applied. */
     CompletableFuture<List<WriteResult>> multi(List<Write> writes);
 
     /** Id of the current session, 0 when there is none. */

@@ -22,7 +22,7 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
 
     private final MetadataStore store;
     private final int brokerId;
-    /** What a controller's transactions begin with; nothing for a broker that takes its blocks itself. */
+    /** The fencing check that starts a controller's transactions. Empty for a broker that allocates its blocks itself. */
     private final List<Write> fence;
 
     private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();

@@ -26,7 +26,7 @@ public final class ConfigZNode {
         return Json.bytes(json);
     }
 
-    /** Empty for a node without data: a mere folder on the way to a deeper entity, such as users/alice/clients. */
+    /** Empty for a node without data, which is only the parent of another entity, such as users/alice/clients. */
     public static Map<String, String> decode(ConfigEntity entity, byte[] data) {
         return data == null || data.length == 0
                 ? Map.of()

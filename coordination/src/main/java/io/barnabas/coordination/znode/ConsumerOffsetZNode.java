@@ -15,7 +15,7 @@ public final class ConsumerOffsetZNode {
         return PARENT + "/" + group + "/offsets/" + topic + "/" + partition;
     }
 
-    /** The node and all that are above it, from the top; a group with a slash in its name has one more. */
+    /** The paths of the node and its ancestors, from the top. Each slash in the group's name adds a level. */
     public static List<String> paths(String group, String topic, int partition) {
         String path = path(group, topic, partition);
         List<String> paths = new ArrayList<>();

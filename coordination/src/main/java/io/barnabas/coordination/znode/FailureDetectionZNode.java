@@ -31,7 +31,9 @@ public final class FailureDetectionZNode {
         REFUSED("refused"),
         /** The broker itself objects in this epoch: it is alive. */
         ALIVE("alive"),
-        /** The broker lived when its registration of this epoch was removed: never again upon refusals. */
+        /**
+         * The broker was alive when its registration of this epoch was removed. While the mark exists, it is not removed again.
+         */
         SPARED("spared");
 
         private final String word;
@@ -73,8 +75,7 @@ public final class FailureDetectionZNode {
             return PARENT + "/" + (kind == Kind.REFUSED ? name + "-" + reporter + "-" + reporterEpoch : name);
         }
 
-        // Written out, because the JVM needs 10 to 30 ms to generate these methods, and every start of a broker calls
-        // them.
+        // Handwritten, because every broker start calls these methods and the JVM needs 10 to 30 ms to generate them.
         @Override
         public boolean equals(Object other) {
             return other instanceof Mark that

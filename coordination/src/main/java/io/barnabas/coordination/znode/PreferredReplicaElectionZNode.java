@@ -13,7 +13,7 @@ public final class PreferredReplicaElectionZNode {
         return PartitionList.encode(partitions);
     }
 
-    /** @throws IllegalArgumentException when an operator wrote nonsense */
+    /** @throws IllegalArgumentException if the data is invalid */
     public static Set<TopicPartition> decode(byte[] data) {
         return PartitionList.decode(PATH, data);
     }

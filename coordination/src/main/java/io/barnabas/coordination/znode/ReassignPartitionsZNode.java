@@ -34,7 +34,7 @@ public final class ReassignPartitionsZNode {
         return Json.bytes(json);
     }
 
-    /** @throws IllegalArgumentException when an operator wrote nonsense */
+    /** @throws IllegalArgumentException if the data is invalid */
     public static Map<TopicPartition, List<Integer>> decode(byte[] data) {
         Map<TopicPartition, List<Integer>> targets = new TreeMap<>();
         for (Fields entry : Fields.of(PATH, data).objects("partitions")) {

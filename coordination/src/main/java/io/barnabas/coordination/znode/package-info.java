@@ -1,5 +1,5 @@
 /**
- * One codec per znode: its path, its text, its numbers, exactly as Apache Kafka 3.9 writes and reads them
- * ({@code kafka.zk.ZkData} is the reference). Bytes in, records out and back; nothing here talks to a store.
+ * One codec for each znode, with the paths and formats of Apache Kafka 3.9 ({@code kafka.zk.ZkData} is the reference). The codecs
+ * convert between bytes and records, and do not access a store.
  */
 package io.barnabas.coordination.znode;

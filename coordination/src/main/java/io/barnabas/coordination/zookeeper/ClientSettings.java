@@ -18,7 +18,7 @@ record ClientSettings(ZKClientConfig client, boolean tls, boolean login) {
         boolean tls = config.tls();
         boolean login = System.getProperty(ClientLogin.FILE_PROPERTY) != null && ClientLogin.isConfigured();
         ZKClientConfig client = tls || login ? new ZKClientConfig() : new PlainClientConfig();
-        // Apache Kafka's client takes four times what ZooKeeper's would: many children make long answers.
+        // Like Apache Kafka, allow four times ZooKeeper's default, because lists of many children make large responses.
         if (System.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
             client.setProperty(ZKConfig.JUTE_MAXBUFFER, MAX_ANSWER_BYTES);
         }

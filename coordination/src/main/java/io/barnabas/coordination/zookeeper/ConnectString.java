@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * zookeeper.connect taken apart: servers and an optional chroot.
+ * The parsed zookeeper.connect: servers and an optional chroot.
  *
  * @param servers the servers as given, without chroot: {@code h1:2181,h2:2181}
  * @param chroot the path of the cluster; empty for the root, otherwise with a slash at the start and none at the end

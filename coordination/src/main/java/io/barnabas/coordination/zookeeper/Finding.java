@@ -16,9 +16,9 @@ import java.nio.charset.StandardCharsets;
 record Finding(boolean answers, int patienceMs, String reason, String advice) {
     private static final int ANSWER_BYTES = 64;
 
-    /** Waiting may help. */
+    /** The patience for failures that waiting may fix. */
     static final int NO_LIMIT = Integer.MAX_VALUE;
-    /** Another answer than ZooKeeper's. */
+    /** The patience for a server whose answer is not ZooKeeper's. */
     static final int DOUBTFUL_MS = 3_000;
 
     private static final Finding ANSWERS = new Finding(true, NO_LIMIT, "", null);

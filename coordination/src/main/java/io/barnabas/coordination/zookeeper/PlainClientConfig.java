@@ -4,13 +4,11 @@ import java.util.List;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * The settings of a client without TLS. ZooKeeper's own class asks its TLS helper for the names of the TLS properties,
- * and that one, on the way, makes the JDK's default SSL context with every certificate of its trust store: a fifth of
- * all that
- * a broker does until it serves.
+ * The settings of a client without TLS. ZooKeeper's own class gets the names of the TLS properties from its TLS helper, which
+ * creates the JDK's default SSL context and loads the whole trust store. That would be a fifth of the broker's work at startup.
  */
 final class PlainClientConfig extends ZKClientConfig {
-    /** The system properties that ZooKeeper's client heeds without TLS, here as there. */
+    /** The system properties that ZooKeeper's client reads without TLS. This class reads the same ones. */
     private static final List<String> SYSTEM_PROPERTIES = List.of(
             "jute.maxbuffer",
             "zookeeper.kinit",

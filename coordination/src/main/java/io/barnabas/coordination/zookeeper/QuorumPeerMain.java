@@ -53,13 +53,12 @@ public final class QuorumPeerMain {
     private static QuorumPeerConfig parse(Path file) throws MistakeException {
         QuorumPeerConfig config = new QuorumPeerConfig();
         try {
-            // An absolute path: of a relative one ZooKeeper asks whether it is meant.
+            // Use an absolute path, because ZooKeeper warns about a relative one.
             config.parse(file.toString());
         } catch (ConfigException e) {
             throw new MistakeException(file + " is not a usable configuration of ZooKeeper: " + deepest(e));
         }
-        // No limit. It is set explicitly because ZooKeeper warns both when it is missing and when it is 0, which means
-        // the same.
+        // No limit. It is set explicitly because ZooKeeper warns if it is missing or 0. Both also mean no limit.
         if (System.getProperty(MAX_CONNECTIONS) == null) {
             System.setProperty(MAX_CONNECTIONS, Integer.toString(Integer.MAX_VALUE));
         }

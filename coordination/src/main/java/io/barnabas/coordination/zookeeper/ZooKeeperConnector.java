@@ -41,7 +41,7 @@ public final class ZooKeeperConnector {
     /**
      * Connects within zookeeper.connection.timeout.ms, and makes the chroot if it is missing.
      *
-     * @throws CoordinationException when there is no session; its message names cause and cure
+     * @throws CoordinationException when there is no session; its message names the cause and the fix
      */
     public static ZooKeeperMetadataStore connect(ZooKeeperConfig config) {
         return connect(config, new Metrics());
@@ -114,7 +114,7 @@ public final class ZooKeeperConnector {
 
     private void pause() {
         try {
-            // Nothing will ever count this latch down: it only bounds the wait, and wakes when the thread is stopped.
+            // The latch is never counted down. It provides a timed wait that an interrupt ends.
             new CountDownLatch(1).await(PROBE_PAUSE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -103,7 +103,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         System.exit(exitCode);
     }
 
-    /** So that ZooKeeper's reader of command lines finds the argument in one piece. */
+    /** Quotes an argument if ZooKeeper's command-line parser would otherwise split it. */
     private static String quoted(String argument) {
         boolean whole = !argument.isEmpty()
                 && argument.chars().noneMatch(Character::isWhitespace)

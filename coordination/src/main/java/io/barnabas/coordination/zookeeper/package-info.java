@@ -1,6 +1,5 @@
 /**
- * ZooKeeper behind {@link io.barnabas.coordination.store.MetadataStore}, and the launchers of ZooKeeper's
- * own server and shell. The only package of the repository that imports either. Rules about brokers, topics or the
- * controller never enter here.
+ * Implements {@link io.barnabas.coordination.store.MetadataStore} with ZooKeeper, and launches ZooKeeper's server and shell. No
+ * other package imports ZooKeeper. It contains no rules about brokers, topics or the controller.
  */
 package io.barnabas.coordination.zookeeper;

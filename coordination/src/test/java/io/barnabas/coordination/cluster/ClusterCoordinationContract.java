@@ -54,7 +54,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Brokers that share a store, from registering to leaving; run over ZooKeeper and over its twin in memory. */
+/** Tests brokers that share a store, from registration to shutdown. Runs with ZooKeeper and with the in-memory store. */
 abstract class ClusterCoordinationContract {
     final RecordingBrokers brokers = new RecordingBrokers();
     final Set<String> answering = ConcurrentHashMap.newKeySet();
@@ -437,11 +437,10 @@ abstract class ClusterCoordinationContract {
         only(first.topicAdmin().createTopics(List.of(new NewTopic("t", -1, (short) -1, byHand, Map.of())), false));
         Await.until("1 leads", () -> Integer.valueOf(1).equals(brokers.leader(0, "t", 0)));
 
-        // Nobody is reported who has never answered.
+        // A broker that has never answered is not reported.
         Await.until("1 has answered", () -> answered.contains("host1:9093"));
 
-        // When
-        // Leaving, it does not object: as good as dead, but for its session.
+        // When: a leaving broker does not object, so only its session shows that it is alive.
         second.leave();
         answering.remove("host1:9093");
         refusing.add("host1:9093");

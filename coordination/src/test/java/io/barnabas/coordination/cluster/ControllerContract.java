@@ -50,8 +50,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a controller reads from the store and writes there when replicas move, leaders are elected and directories fail;
- * run over ZooKeeper and over its twin in memory.
+ * Tests the controller's reads and writes in the store during reassignments, elections and directory failures. Runs with
+ * ZooKeeper and with the in-memory store.
  */
 abstract class ControllerContract {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
@@ -69,7 +69,7 @@ abstract class ControllerContract {
         started.forEach(ClusterCoordination::close);
     }
 
-    /** What whoever probes a broker finds. */
+    /** The result of every probe of a broker. */
     private volatile BrokerProbe.Finding finding = BrokerProbe.Finding.UNREACHABLE;
 
     private ClusterCoordination join(int id) {

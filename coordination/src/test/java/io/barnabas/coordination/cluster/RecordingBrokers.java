@@ -61,7 +61,7 @@ final class RecordingBrokers implements BrokerChannel {
     @Override
     public void send(int brokerId, ApiMessage request, short version, Consumer<ApiMessage> onResponse) {
         synchronized (this) {
-            // As real brokers do, deaf to a controller that is no longer the one.
+            // Like real brokers, ignore the requests of a former controller.
             if (epoch(request) < controllerEpochs.getOrDefault(brokerId, 0)) {
                 return;
             }
@@ -92,7 +92,7 @@ final class RecordingBrokers implements BrokerChannel {
         }
     }
 
-    /** Replicas that are on a failed directory of that broker are told of as errors. */
+    /** Reports errors for the replicas in a failed directory of that broker. */
     private LeaderAndIsrResponseData answer(int brokerId, LeaderAndIsrRequestData request) {
         LeaderAndIsrResponseData answer = new LeaderAndIsrResponseData();
         request.topicStates().forEach(topic -> {

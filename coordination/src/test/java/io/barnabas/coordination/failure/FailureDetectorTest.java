@@ -12,9 +12,9 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Detectors of a few brokers over the store in memory, in a time of their own. */
+/** Runs the detectors of a few brokers with the in-memory store and a simulated clock. */
 class FailureDetectorTest {
-    /** Three looks 50 ms apart, one more after the pause for objections. */
+    /** Three probes 50 ms apart, and one more after the pause for objections. */
     private static final long NOTICED_MS = 200;
 
     private final WatchedCluster cluster = new WatchedCluster();
@@ -240,7 +240,7 @@ class FailureDetectorTest {
         assertEquals(Set.of(1, 3), cluster.registered());
     }
 
-    /** Behind a proxy it may be unreachable for a moment, and it would never register again. */
+    /** An Apache broker behind a proxy may be unreachable for a moment. After a removal it would never register again. */
     @Test
     void shouldLeaveABrokerOfApachesToItsSession() {
         cluster.startApaches(4);
@@ -251,7 +251,7 @@ class FailureDetectorTest {
         assertEquals(Set.of(1, 2, 3, 4), cluster.registered());
     }
 
-    /** All brokers read the same news, so what each of them reads counts as often as there are brokers. */
+    /** All brokers read the same changes, so each read is multiplied by the number of brokers. */
     @Test
     void shouldAskTheStoreForLittleInALargeCluster() {
         for (int id = 4; id <= 40; id++) {
@@ -314,7 +314,7 @@ class FailureDetectorTest {
         cluster.reregister(3);
         cluster.hint(2);
         cluster.pass(10_000);
-        // Broker 3 has never had an answer of 2 in its new life: it cannot bear witness.
+        // Broker 3 has had no answer from the new registration of broker 2, so it cannot report it.
         assertTrue(cluster.registered().contains(2));
     }
 }

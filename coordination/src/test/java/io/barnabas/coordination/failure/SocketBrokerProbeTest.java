@@ -31,7 +31,7 @@ class SocketBrokerProbeTest {
         int port;
         try (ServerSocket listener = listener()) {
             port = listener.getLocalPort();
-            // Nobody accepts: the kernel does, as it does for a process that is stopped.
+            // The test never calls accept. The kernel accepts the connection, as it does for a paused process.
             assertEquals(Finding.ANSWERS, Await.value(probe.probe(at(port))));
         }
         assertEquals(Finding.REFUSED, Await.value(probe.probe(at(port))));

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Brokers that do nothing but watch over each other, on a simulated network and a store in memory. */
+/** Brokers that only run their failure detectors, with a simulated network and the in-memory store. */
 final class WatchedCluster {
     private static final FailureDetectionConfig CONFIG = new FailureDetectionConfig(true, 3, 50, "INTERNAL");
 
@@ -128,7 +128,7 @@ final class WatchedCluster {
         pass(0);
     }
 
-    /** The killed broker's next life replaces what the last one left. */
+    /** Restarts a killed broker, which replaces its old registration. */
     long takeOver(int id) {
         Node left = server.dump().get(BrokerIdZNode.path(id));
         if (left != null) {
@@ -182,7 +182,7 @@ final class WatchedCluster {
         return members.get(id);
     }
 
-    /** What a broker finds at another's address, whatever that one does. */
+    /** Sets the result of one broker's probes of another, whatever the other's real state is. */
     void from(int id, int other, Finding finding) {
         links.put(List.of(id, other), finding);
     }

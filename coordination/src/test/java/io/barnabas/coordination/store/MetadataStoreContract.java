@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises; run against ZooKeeper and against its twin in memory. */
+/** The contract of every store. Runs with ZooKeeper and with the in-memory store. */
 abstract class MetadataStoreContract {
     /** A client with a session of its own, in an empty tree shared by the clients of one test. */
     abstract MetadataStore connect();

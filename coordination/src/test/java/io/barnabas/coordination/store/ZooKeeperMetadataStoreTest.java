@@ -147,7 +147,7 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
                     session,
                     store.get("/registration").get(10, TimeUnit.SECONDS).stat().ephemeralOwner());
             assertEquals(session, store.sessionId());
-            // Nobody knows whether it has changed meanwhile.
+            // The watch fires, because the node may have changed meanwhile.
             assertEquals("/registration", changed.get(10, TimeUnit.SECONDS));
         }
     }

@@ -70,7 +70,7 @@ class LaunchersTest {
         }
     }
 
-    /** Asks as the broker does: a bare connection that closes again would earn a warning. */
+    /** Probes like the broker. ZooKeeper would log a warning for a connection that closes without a request. */
     private static boolean answers(int port) {
         return new ZooKeeperProbe(
                         ConnectString.parse("127.0.0.1:" + port),

@@ -82,7 +82,7 @@ public final class FollowerLog {
                 log.appendAsFollower(records);
             } catch (ApiException e) {
                 if (log.isFull()) {
-                    // What was deleted at the leader may make room here.
+                    // Deleting the records below the leader's log start offset may free disk space.
                     takeLogStart(log, leaderLogStartOffset);
                 }
                 throw e;
@@ -124,7 +124,7 @@ public final class FollowerLog {
     }
 
     /**
-     * Gives up what the leader does not have.
+     * Truncates the records that the leader does not have.
      *
      * @param leaderEnd the largest epoch in the leader's log that is not above the requested one, and its end offset;
      *     {@link EpochEndOffset#UNDEFINED} if the leader does not know it
@@ -144,18 +144,18 @@ public final class FollowerLog {
             return truncateTo(Math.min(leaderEnd.endOffset(), end), true);
         }
         if (own.epoch() != leaderEnd.epoch()) {
-            // An epoch this log does not have: below its own next lower one the two may part again.
+            // This log does not have that epoch. The logs may also diverge in the next lower epoch that it has.
             return truncateTo(Math.min(own.endOffset(), end), false);
         }
         return truncateTo(Math.min(Math.min(own.endOffset(), leaderEnd.endOffset()), end), true);
     }
 
-    /** For a log without leader epochs: only what is committed is sure to be the leader's too. */
+    /** Truncates a log without leader epochs. Only committed records are certain to match the leader's. */
     public Truncation truncateToHighWatermark() {
         return truncateTo(partition.log().highWatermark(), true);
     }
 
-    /** Drops everything from an offset on; and at the end an epoch that has no records. */
+    /** Truncates the log to an offset. Also removes a last epoch that has no records. */
     public Truncation truncateTo(long offset) {
         return truncateTo(offset, true);
     }
@@ -172,8 +172,7 @@ public final class FollowerLog {
         PartitionLog log = partition.log();
         long from = log.logEndOffset();
         long highWatermark = log.highWatermark();
-        // Also at the end of the log: an epoch that started there without records must be removed, or the logs stay
-        // different.
+        // Truncate even at the log's end. An epoch without records there must be removed, or the logs stay different.
         log.truncateTo(Math.min(offset, from));
         return new Truncation(from, Math.min(offset, from), highWatermark, complete);
     }

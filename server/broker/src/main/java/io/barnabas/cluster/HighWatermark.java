@@ -3,16 +3,13 @@ package io.barnabas.cluster;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/**
- * The arithmetic of the high watermark: the offset below which every record is on all replicas that count, so that a
- * later leader cannot lose it.
- */
+/** Calculates the high watermark. All in-sync replicas have the records below it, so a later leader cannot lose them. */
 public final class HighWatermark {
     private HighWatermark() {}
 
     /**
-     * The high watermark after some log end offset moved. A replica counts while it is, or may be, in sync, and already
-     * while it is caught up and about to join: else the watermark could run ahead of it for ever.
+     * Returns the high watermark after a log end offset has moved. It waits for replicas that are or may be in sync. It also
+     * waits for those that have caught up and are about to join, which otherwise might never reach it.
      *
      * @param current the high watermark so far; the result is never lower
      * @param leader the leadership, with the followers' progress

@@ -9,7 +9,7 @@ final class IsrRules {
     private IsrRules() {}
 
     /**
-     * The set without those who have not caught up for too long.
+     * Proposes an in-sync set without the replicas that have lagged for too long.
      *
      * @return null when no replica must leave or a proposal is pending
      */
@@ -49,8 +49,8 @@ final class IsrRules {
     }
 
     /**
-     * The set with one more: a replica that has everything up to the high watermark and up to where this leadership
-     * began, on a broker that is alive.
+     * Proposes to add a follower to the in-sync set. Its broker must be alive. Its log must reach the high watermark and the
+     * start offset of the leader epoch.
      *
      * @return null when it may not join, or a proposal is under way
      */

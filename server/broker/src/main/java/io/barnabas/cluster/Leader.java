@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param leaderId this broker
  * @param leaderEpoch epoch of this leadership
- * @param leadingSinceEpoch first epoch of those in which this broker has led without following another in between: what
- *     it appended since then is in its log still
+ * @param leadingSinceEpoch first epoch since which this broker has led without interruption. Its log still has all records that
+ *     it appended since then
  * @param leaderEpochStartOffset log end offset when this leadership began: below it the high watermark may lag
  * @param partitionEpoch version of the partition's znode
  * @param isr in-sync replicas as the controller has last confirmed them, this broker among them

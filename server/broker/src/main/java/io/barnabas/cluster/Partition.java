@@ -40,7 +40,7 @@ public final class Partition {
     private final IntPredicate isAlive;
     private volatile PartitionState state = Offline.UNKNOWN;
     private volatile PartitionLog log;
-    /** When this broker began to lead what it had followed; NEVER once it does not matter any more. */
+    /** The time at which this broker changed from follower to leader; NEVER once that no longer matters. */
     private long takenOverMs = NEVER;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);
@@ -76,7 +76,7 @@ public final class Partition {
         return state;
     }
 
-    /** The followers, while this broker leads, and who of them is in sync. */
+    /** Tracks the followers and the in-sync replicas while this broker leads. */
     public InSyncSet inSyncSet() {
         return inSyncSet;
     }
@@ -110,7 +110,7 @@ public final class Partition {
     }
 
     /**
-     * Takes the lead, or takes over new terms of a leadership it has.
+     * Makes this broker the leader, or updates its state if it leads already.
      *
      * @return false if the epochs are older than the known ones, so that nothing changed
      */
@@ -137,7 +137,7 @@ public final class Partition {
     }
 
     /**
-     * Follows a leader (or waits for one, when the terms name none).
+     * Makes this broker a follower. If the state names no leader, it waits for one.
      *
      * @return false if the epochs are older than the known ones, so that nothing changed
      */
@@ -161,7 +161,7 @@ public final class Partition {
     }
 
     /**
-     * Appends a producer's records and moves the high watermark when no follower holds it back.
+     * Appends a producer's records, and advances the high watermark if the followers allow it.
      *
      * @param requiredAcks acks of the request: with {@link #ACKS_ALL} the in-sync set must be large enough
      */
@@ -181,8 +181,8 @@ public final class Partition {
     }
 
     /**
-     * Appends batches that came together, in their order, and moves the high watermark when no follower holds it back.
-     * Each batch gets an outcome of its own.
+     * Appends batches in their order, and advances the high watermark if the followers allow it. Each batch gets an outcome of
+     * its own.
      *
      * @throws ApiException NOT_LEADER_OR_FOLLOWER, or KAFKA_STORAGE_ERROR where the log failed; nothing is appended then
      */
@@ -212,11 +212,11 @@ public final class Partition {
     }
 
     /**
-     * Whether acks=all is satisfied for records of this broker's up to (not including) an offset.
+     * Checks whether acks=all is satisfied for the records that this broker appended below an offset.
      *
-     * @param leaderEpoch the leadership under which they were appended: if this broker has followed another since, they
-     *     may have been truncated, and others may be in their place
-     * @return null while it is not, NONE when it is, else the error that ends the wait
+     * @param leaderEpoch the epoch in which they were appended. If this broker has been a follower since, they may have been
+     *     truncated and replaced
+     * @return null while the wait continues, NONE when it is satisfied, or the error that ends the wait
      */
     public Errors acknowledgement(long requiredOffset, int leaderEpoch) {
         if (!(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
@@ -354,7 +354,7 @@ public final class Partition {
         return target;
     }
 
-    /** The lowest log start offset of all replicas on live brokers: what DeleteRecords waits for. From any thread. */
+    /** Returns the lowest log start offset of all replicas on live brokers. DeleteRecords waits for it. Thread-safe. */
     public long lowWatermark() {
         Leader leader = leaderOrThrow();
         long lowest = log.logStartOffset();
@@ -466,7 +466,7 @@ public final class Partition {
         };
     }
 
-    /** A new leader's high watermark may lag: until it reaches the start of its epoch it must not pass for the end. */
+    /** A new leader's high watermark may lag. It must not be reported as the end until it reaches the start of the epoch. */
     private void throwIfLagging(long limit, FetchIsolation isolation) {
         if (isolation != FetchIsolation.LOG_END
                 && state instanceof Leader leader

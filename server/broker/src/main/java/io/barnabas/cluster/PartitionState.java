@@ -25,7 +25,7 @@ public sealed interface PartitionState permits Leader, Follower, Offline {
     /** The leader's broker id, -1 when there is none. */
     int leaderId();
 
-    /** Whether an instruction is older than what this state was made of, and must be ignored. */
+    /** Whether a controller's request has older epochs than this state, and must be ignored. */
     default boolean isNewerThan(int requestLeaderEpoch, int requestPartitionEpoch) {
         return requestLeaderEpoch < leaderEpoch()
                 || (requestLeaderEpoch == leaderEpoch() && requestPartitionEpoch < partitionEpoch());

@@ -16,7 +16,7 @@ public interface ReadPosition {
     /** Epoch of the last record that the fetcher has (KIP-595), -1 if the request does not contain it. */
     int lastFetchedEpoch();
 
-    /** How far it may see. */
+    /** The isolation, which limits how far the fetcher may read. */
     FetchIsolation isolation();
 
     /** The follower's broker id; below 0 for a consumer. */

@@ -45,7 +45,10 @@ public final class Replica {
             return new Progress(fetch.logStartOffset(), fetch.fetchOffset(), lastLeaderEnd, nowMs, caughtUp, epoch);
         }
 
-        /** The progress when it fetches what it cannot have: until it has truncated, it may have nothing of ours. */
+        /**
+         * The progress after a fetch that does not match the leader's log. The end offset is unknown until the follower
+         * truncates.
+         */
         Progress onDisagreement() {
             return new Progress(
                     logStartOffset, -1, lastFetchLeaderEndOffset, lastFetchTimeMs, lastCaughtUpTimeMs, brokerEpoch);

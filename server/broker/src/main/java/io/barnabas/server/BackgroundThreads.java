@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The broker's threads that are not the network's: housekeeping, changes of roles, coordinators; made on demand. */
+/** The broker's threads for housekeeping, role changes and coordinators. They are created on demand. */
 final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
     private static final long STOP_LIMIT_S = 10;

@@ -85,7 +85,7 @@ public final class Broker {
     private volatile Controller controller;
 
     /**
-     * @param brokerId who it is
+     * @param brokerId this broker's id
      * @param clusterId the cluster it belongs to
      * @param brokerConfigs the file's configuration with what is stored for this broker
      */
@@ -353,7 +353,7 @@ public final class Broker {
                         config.getInt("leader.imbalance.per.broker.percentage")));
     }
 
-    /** A log directory failed: what lies in it is not served any more, and the controller has to know. */
+    /** Stops serving the partitions of a failed log directory, and notifies the controller. */
     public void onLogDirFailure(String directory) {
         replicaManager.onLogDirFailure(directory);
         ports.coordination().announceLogDirFailure(brokerId);
@@ -367,7 +367,7 @@ public final class Broker {
         ports.coordination().announceLogDirFailure(brokerId);
     }
 
-    /** A topic's overrides are these now: for limits on the replication of its partitions. Any thread. */
+    /** Applies a topic's changed overrides to the replication quotas. Thread-safe. */
     public void onTopicConfig(String topic, Map<String, String> overrides) {
         quotas.onTopicConfig(topic, overrides);
     }
@@ -420,18 +420,18 @@ public final class Broker {
                 .run();
     }
 
-    /** Nothing is asked of the controller, or of transaction coordinators, from here on. */
+    /** Stops sending requests to the controller and to transaction coordinators. */
     public void stopAsking() {
         linkToController.close();
         transactionVerifier.close();
     }
 
-    /** Nothing is copied from leaders from here on. */
+    /** Stops replicating from leaders. */
     public void stopFetchers() {
         fetchers.close();
     }
 
-    /** Groups and transactions are not served from here on. */
+    /** Stops the group and transaction coordinators. */
     public void stopCoordinators() {
         transactionCoordinator.shutdown();
         groupCoordinator.shutdown();

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From the configuration to the broker's authorizer. Loaded only if there is one. */
+/** Creates the broker's authorizer from the configuration. This class is loaded only if an authorizer is configured. */
 final class BrokerAuthorizer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
 

@@ -25,7 +25,7 @@ record BrokerCommandLine(Path propertiesFile, List<String> overrides, Optional<M
     private static final String USAGE =
             "USAGE: java [options] kafka.Kafka server.properties [--override property=value]*";
 
-    /** Text for the user and what to exit with. */
+    /** Text for the user, and the exit code. */
     record Message(List<String> lines, int exitCode) {
         void print() {
             PrintStream stream = exitCode == 0 ? System.out : System.err;

@@ -59,7 +59,7 @@ public final class BrokerMain {
         System.exit(1);
     }
 
-    /** The version line that people grep for. */
+    /** Logs the version line that operators search for. */
     static void logVersion(long startTimeMs) {
         Logger appInfo = LoggerFactory.getLogger("org.apache.kafka.common.utils.AppInfoParser");
         appInfo.info("Kafka version: {} (Barnabas {})", AppInfo.KAFKA_VERSION, AppInfo.barnabasVersion());

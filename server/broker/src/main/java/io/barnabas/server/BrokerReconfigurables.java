@@ -24,7 +24,7 @@ final class BrokerReconfigurables {
         }
     }
 
-    /** What topics have that override nothing: all logs follow at once. */
+    /** Applies changed topic defaults to all logs at once. */
     static BrokerReconfigurable logs(LogManager logManager) {
         return new Part(
                 TopicConfigs.brokerKeys(),

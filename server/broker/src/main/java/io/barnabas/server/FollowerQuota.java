@@ -4,7 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.server.fetcher.FollowerThrottle;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 
-/** {@code follower.replication.throttled.rate}, as the fetchers ask for it. */
+/** Applies {@code follower.replication.throttled.rate} to the fetchers. */
 record FollowerQuota(ReplicationQuotaManager quota) implements FollowerThrottle {
     @Override
     public boolean isThrottled(TopicPartition partition) {

@@ -238,7 +238,7 @@ public final class KafkaServer {
         return authorizer.authorizer();
     }
 
-    /** On the thread that found out. Without a directory left there is nothing to serve, nor to close in order. */
+    /** Called on the thread that detected the failure. If no directory is left, the broker ends without an orderly shutdown. */
     private void onLogDirFailure(LogDir dir) {
         if (logManager.areAllOffline()) {
             LOG.error("Shutdown broker because all log dirs in {} have failed", config.logDirs());
@@ -259,7 +259,7 @@ public final class KafkaServer {
                 Integer.getInteger("com.sun.management.jmxremote.port", -1),
                 time.milliseconds(),
                 BrokerRegistration.NO_EPOCH);
-        // A left-over registration may have to be waited out: at most a session, and a little.
+        // A stale registration may have to expire first, which takes a little longer than a session time-out.
         long limitMs = config.zooKeeper().sessionTimeoutMs()
                 + (long) config.zooKeeper().connectionTimeoutMs();
         try {
@@ -279,8 +279,8 @@ public final class KafkaServer {
     }
 
     /**
-     * Stops what was started: no new requests, logs flushed and closed, registration withdrawn. May be called twice. A
-     * startup that is waiting for ZooKeeper or recovering logs is not waited for: there is nothing to lose yet.
+     * Stops accepting requests, flushes and closes the logs, and removes the registration. May be called twice. It does not wait
+     * for a startup that is waiting for ZooKeeper or recovering logs, because no data can be lost yet.
      */
     public void shutdown() {
         if (!lifecycleIsFree()) {
@@ -383,7 +383,7 @@ public final class KafkaServer {
         }
     }
 
-    /** One step of stopping; that it fails must not keep the others from being done. */
+    /** One step of the shutdown. If it fails, the other steps still run. */
     private record Step(String what, Runnable action) {
         void run() {
             try {

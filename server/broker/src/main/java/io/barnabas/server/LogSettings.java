@@ -6,7 +6,7 @@ import io.barnabas.storage.log.LogDirLimits;
 import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.log.cleaner.CleanerSettings;
 
-/** From the configuration to what the log manager takes. */
+/** Derives the log manager's settings from the broker's configuration. */
 final class LogSettings {
     private LogSettings() {}
 

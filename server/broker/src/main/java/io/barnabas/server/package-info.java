@@ -1,5 +1,5 @@
 /**
- * The broker as a whole: its main, its command line, who it is, and {@link io.barnabas.server.KafkaServer}, where every part
- * is made and joined by hand. Rules of the protocol, the log or the cluster never enter here.
+ * The broker process: its main method, command line and identity, and {@link io.barnabas.server.KafkaServer}, which creates and
+ * connects all components. The rules of the protocol, the log and the cluster are in other packages.
  */
 package io.barnabas.server;

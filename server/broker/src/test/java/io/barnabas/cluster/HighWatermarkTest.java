@@ -53,7 +53,7 @@ class HighWatermarkTest {
         assertEquals(8, HighWatermark.next(8, leader, 10, NOW, LAG, id -> true));
     }
 
-    /** Property: never below what it was, never above what any replica in sync has, unless it was there already. */
+    /** Property: the high watermark never decreases, and never advances beyond an in-sync replica. */
     @Test
     void shouldStayBetweenItsPastAndTheInSyncReplicas() {
         for (long seed = 0; seed < 2000; seed++) {

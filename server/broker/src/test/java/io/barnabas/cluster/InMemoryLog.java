@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** A log without a disk: the batches in a list. As on disk, one writer at a time, readers whenever they like. */
+/** A log in memory, as a list of batches. Like a log on disk, it allows one writer at a time and concurrent readers. */
 public final class InMemoryLog implements PartitionLog {
     private record Batch(long baseOffset, long lastOffset, long maxTimestamp, int leaderEpoch, byte[] bytes) {}
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random fetches (late, twice, out of order), ticks, proposals, answers (late, lost to a new controller, refused) and
- * terms, against a model that knows what each follower's log really has and what the controller really decided. The high
- * watermark never goes back and never passes what a replica that the controller could elect has not got.
+ * Compares the in-sync set with a model of the followers' logs and the controller's decisions. The events are random: late,
+ * duplicate and reordered fetches, ticks, proposals, late, lost and refused responses, and LeaderAndIsr requests. The high
+ * watermark never decreases and never passes the log end of a replica that the controller could elect.
  */
 class InSyncSetModelTest {
     private static final long LAG = 100;
@@ -135,7 +135,7 @@ class InSyncSetModelTest {
             }
         }
 
-        /** A new controller, or a late request: the terms once more. */
+        /** Repeats the LeaderAndIsr state, as a new controller or a late request does. */
         private void retell() {
             note("retell");
             if (answer == null || random.nextBoolean()) {

@@ -121,7 +121,7 @@ class InSyncSetTest {
         fetch(1, 2);
         IsrProposal proposal = inSyncSet.maybeExpand(1);
 
-        // When / Then: however long it is silent then
+        // When / Then: the proposed follower holds back the high watermark, however long it is silent
         nowMs += 2 * LAG;
         append(3);
         assertEquals(2, log.highWatermark());
@@ -173,13 +173,13 @@ class InSyncSetTest {
         fetch(1, 2);
         IsrProposal proposal = inSyncSet.maybeExpand(1);
 
-        // When / Then: a new controller tells everybody what it has read, before it acts on the proposal
+        // When / Then: a new controller sends the state that it has read, before it handles the proposal
         lead(5, 1, List.of(0));
         assertTrue(inSyncSet.isPending(proposal));
         append(1);
         assertEquals(2, log.highWatermark());
 
-        // When / Then: somebody else has changed the state
+        // When / Then: the state has changed independently of the proposal
         lead(5, 2, List.of(0));
         assertFalse(inSyncSet.isPending(proposal));
         assertFalse(inSyncSet.onConfirmed(proposal, confirmed(5, List.of(0, 1), 2)));

@@ -105,7 +105,7 @@ class PartitionTest {
         assertEquals(0, log.highWatermark(), "KIP-966: nothing becomes visible below the minimum");
     }
 
-    /** A topic with one replica stays writable, whatever min.insync.replicas says: so it is in Apache Kafka 3.9. */
+    /** As in Apache Kafka 3.9, a topic with one replica stays writable with any min.insync.replicas. */
     @Test
     void shouldNotAskForMoreInSyncReplicasThanThereAre() {
         // Given
@@ -266,7 +266,7 @@ class PartitionTest {
         assertError(Errors.OFFSET_OUT_OF_RANGE, () -> partition.read(new Position(1).lastFetched(1), 100, true));
     }
 
-    /** A new leader's watermark may lag behind the start of its epoch, and must not pass for the end of the log then. */
+    /** A new leader's high watermark may be below the start of its epoch. It must not be reported as the log's end then. */
     @Test
     void shouldNotAnswerForTheEndWhileTheWatermarkLags() {
         // Given
@@ -367,7 +367,7 @@ class PartitionTest {
         assertEquals(expected, assertThrows(ApiException.class, action).error());
     }
 
-    /** Where to read, with what a plain consumer says as the default. */
+    /** A read position with the defaults of a plain consumer. */
     private static final class Position implements ReadPosition {
         private final long fetchOffset;
         private int currentLeaderEpoch = -1;

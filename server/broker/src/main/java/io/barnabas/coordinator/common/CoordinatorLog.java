@@ -3,10 +3,7 @@ package io.barnabas.coordinator.common;
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
 
-/**
- * The partition in which a shard's records lie, as the runtime needs it. Called only in events of the partition's
- * owner.
- */
+/** The log of the partition that stores a shard's records. Called only in events of the partition's owner. */
 public interface CoordinatorLog {
     /**
      * Appends records in one batch.
@@ -18,7 +15,7 @@ public interface CoordinatorLog {
     long append(List<CoordinatorRecord> records, long timestampMs);
 
     /**
-     * As {@link #append}, for records of a transaction: a coordinator whose shards write such has a log that can.
+     * Like {@link #append}, for records of a transaction. Only coordinators that write such records implement it.
      *
      * @throws io.barnabas.common.protocol.ApiException when nothing was appended; INVALID_PRODUCER_EPOCH when a newer
      *     epoch of the producer has written or ended something here
@@ -29,13 +26,13 @@ public interface CoordinatorLog {
     }
 
     /**
-     * Whether what was appended below an offset counts as written.
+     * Checks whether the records below an offset are committed.
      *
-     * @return null while that is open, NONE when it does, else the error that ends the wait
+     * @return null while the wait continues, NONE when they are committed, or the error that ends the wait
      */
     Errors acknowledgement(long endOffset);
 
-    /** What is below this offset counts as written, and cannot be lost with this broker. */
+    /** Records below this offset are committed and survive a failure of this broker. */
     long highWatermark();
 
     /** The offset of the next record. */

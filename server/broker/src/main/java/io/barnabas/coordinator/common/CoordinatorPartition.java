@@ -15,10 +15,11 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Runs the shard of one partition of a coordinator's topic: gives it its terms, appends what it decides, replays it, and
- * lets answers go once they are committed. All methods are called by one writer at a time, {@link #isLoading} aside.
+ * Runs the shard of one partition of a coordinator's topic. It creates a shard for each term (see {@link CoordinatorState}). It
+ * appends and replays the shard's records, and releases responses when the records are committed. One writer at a time calls all
+ * methods except {@link #isLoading}.
  *
- * <p>What belongs to an earlier term (a load that ends late, a timer) finds the term over and does nothing.
+ * <p>Loads and timers of an earlier term have no effect.
  */
 public final class CoordinatorPartition<S extends CoordinatorShard> {
     /** If an alarm is later than this, the broker was paused or is very busy. */
@@ -27,7 +28,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     /** How long timers are put off after a pause, so that the requests that came meanwhile are handled first. */
     static final long GRACE_MS = 1_000;
 
-    /** Makes the shard of a term, empty. */
+    /** Creates an empty shard for a term. */
     @FunctionalInterface
     public interface ShardFactory<S extends CoordinatorShard> {
         /** @param epoch the first leader epoch of the term */
@@ -53,7 +54,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     private long appendedEnd;
 
     private long alarmMs = CoordinatorTimers.NEVER;
-    /** No timer happens before. */
+    /** Timers do not fire before this time. */
     private long graceEndMs = Long.MIN_VALUE;
 
     /**
@@ -112,8 +113,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * The shard of this term has everything. It can be read from now on. It decides as soon as all of that is committed:
-     * what a new leader finds above its high watermark may still be lost with it.
+     * Called when the shard has replayed the whole log. It serves reads from now on. It accepts other events once the replayed
+     * records are committed, because records above a new leader's high watermark can still be lost.
      *
      * @return false when the term is over
      */
@@ -128,9 +129,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * A marker that ends a producer's transaction was appended. The shard takes it in at once, as it does with records;
-     * what it is asked about from now on is answered when the marker is committed. A shard that is being read meets it
-     * in the log.
+     * Replays a transaction marker that was just appended. Later responses wait until the marker is committed. A shard that is
+     * still loading reads the marker from the log instead.
      *
      * @param endOffset the offset after the marker's
      */
@@ -160,7 +160,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** The partition cannot be read: until {@link #beginLoadAgain} this broker is no coordinator for it. */
+    /** Called when the load has failed. This broker does not coordinate the partition until {@link #beginLoadAgain}. */
     public void onLoadFailed(int epoch) {
         if (state instanceof Loading<S> loading && loading.epoch() == epoch) {
             state = loading.toFailed();
@@ -174,12 +174,11 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /**
-     * Lets an event of the shard happen.
+     * Runs an event of the shard.
      *
-     * @param event decides
-     * @param refused called instead when the shard is not there: NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS; with
-     *     COORDINATOR_NOT_AVAILABLE while too few replicas have what the shard was loaded from; or with
-     *     UNKNOWN_SERVER_ERROR when the event has a bug
+     * @param event returns the records to write and the response
+     * @param refused called instead with NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS if there is no loaded shard, with
+     *     COORDINATOR_NOT_AVAILABLE until the loaded records are committed, or with UNKNOWN_SERVER_ERROR if the event throws
      */
     public void run(Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
         if (!(state instanceof Active<S> active)) {
@@ -220,7 +219,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         persist(shard, result);
     }
 
-    /** The high watermark, or what decides on it, may have moved. */
+    /** Called when the high watermark, the in-sync set or the leadership may have changed. */
     public void onHighWatermark() {
         maybeActivate();
         if (state instanceof Active<S> active) {
@@ -237,7 +236,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** The alarm rings: timers that are due happen, answers that waited too long are given up. */
+    /** Runs the timers that are due, and fails the requests that have waited too long for their commit. */
     public void onAlarm() {
         long dueMs = alarmMs;
         alarmMs = CoordinatorTimers.NEVER;
@@ -298,7 +297,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** Tombstones need not be written all at once or not at all: what is too large for a batch goes into several. */
+    /** Tombstones need not be written atomically, so they are split into several batches if they are too large for one. */
     private void appendAll(S shard, TransactionalProducer producer, List<CoordinatorRecord> records) {
         int size = records.size();
         try {
@@ -361,7 +360,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         }
     }
 
-    /** What went wrong with the partition, in a coordinator's words; what depends on the request is left as it is. */
+    /** Maps errors of the partition to coordinator errors. Errors caused by the request stay unchanged. */
     private static Errors asCoordinatorError(Errors error) {
         return switch (error) {
             case UNKNOWN_TOPIC_OR_PARTITION, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND ->

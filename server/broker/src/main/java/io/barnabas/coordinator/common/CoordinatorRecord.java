@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param key what the record is about
  * @param keyVersion the type of the record, 0 to 32767
- * @param value what is so from now on; null for a tombstone: it is so no longer
+ * @param value the new state of the key; null for a tombstone, which deletes the key
  * @param valueVersion the value's version; 0 for a tombstone
  */
 public record CoordinatorRecord(ApiMessage key, short keyVersion, ApiMessage value, short valueVersion) {

@@ -54,15 +54,14 @@ public record CoordinatorResult(
         return new CoordinatorResult(List.of(), null, true, answer, onFailed);
     }
 
-    /** Records, and what follows. */
+    /** Records to append, with the callbacks for success and failure. */
     public static CoordinatorResult write(
             List<CoordinatorRecord> records, Runnable onCommitted, Consumer<Errors> onFailed) {
         return new CoordinatorResult(records, null, false, onCommitted, onFailed);
     }
 
     /**
-     * Records of a transaction, and what follows from their being written. They count when the producer's transaction is
-     * committed, which is no matter of this result.
+     * Records of a transaction, with the callbacks for their append. The callbacks do not wait for the end of the transaction.
      */
     public static CoordinatorResult writeTransactional(
             TransactionalProducer producer,

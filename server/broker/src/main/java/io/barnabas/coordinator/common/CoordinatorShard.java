@@ -3,36 +3,36 @@ package io.barnabas.coordinator.common;
 import io.barnabas.common.protocol.Errors;
 
 /**
- * The state of one partition of a coordinator's topic. Its methods are called by one writer at a time. Events, the
- * methods of its own that return a {@link CoordinatorResult}, decide; what is kept changes only through the {@code replay}
- * methods, called in the order of the log, at the start and after each append alike: so a shard that was there all the
- * time and one that has just been read are the same.
+ * The state of one partition of a coordinator's topic. One writer at a time calls its methods. Events are the methods that return
+ * a {@link CoordinatorResult}. They do not change the persisted state. Only the {@code replay} methods change it, in the order of
+ * the log, both during the load and after each append. So a newly loaded shard has the same state as one that has run all the
+ * time.
  */
 public interface CoordinatorShard {
     /**
-     * Takes a record in; the only way in which kept state changes.
+     * Applies a record to the persisted state.
      *
      * @param offset the record's, in the partition
      * @param timestampMs the record's, ms since the epoch
-     * @param record not of an unknown type: those are skipped before
+     * @param record of a known type. The caller skips the others
      */
     void replay(long offset, long timestampMs, CoordinatorRecord record);
 
     /**
-     * Takes in a record of a transaction that has not ended: it counts, at its own offset, once the transaction is
-     * committed. Shards that write none refuse to read any.
+     * Applies a record of an open transaction. It takes effect, with its own offset, when the transaction is committed. Shards
+     * that write no transactional records throw.
      *
-     * @param producerId whose transaction
+     * @param producerId the producer of the transaction
      */
     default void replayTransactional(long producerId, long offset, long timestampMs, CoordinatorRecord record) {
         throw new IllegalStateException("A record of a transaction at offset " + offset + ", where there can be none");
     }
 
     /**
-     * Takes in the end of a producer's transaction, whether or not it wrote anything here.
+     * Applies the end of a producer's transaction, even if the transaction wrote nothing to this partition.
      *
      * @param offset the marker's, in the partition
-     * @param committed whether what it wrote counts from now on; else it is forgotten
+     * @param committed true if its records take effect, false if they are discarded
      */
     default void replayMarker(long producerId, long offset, boolean committed) {}
 
@@ -47,6 +47,6 @@ public interface CoordinatorShard {
      */
     void onLoaded(long nowMs);
 
-    /** The end: cancels timers and answers every waiting request with this error. */
+    /** Unloads the shard. Cancels its timers and fails every waiting request with this error. */
     void onUnloaded(Errors error);
 }

@@ -26,7 +26,7 @@ sealed interface CoordinatorState<S extends CoordinatorShard> {
         return new Loading<>(newEpoch, shard, timers);
     }
 
-    /** The term, or what was of it, is over. */
+    /** Returns the state after the end of the term. */
     default Absent<S> toAbsent() {
         return new Absent<>(epoch());
     }
@@ -34,7 +34,7 @@ sealed interface CoordinatorState<S extends CoordinatorShard> {
     /** This broker does not lead. */
     record Absent<S extends CoordinatorShard>(int epoch) implements CoordinatorState<S> {}
 
-    /** This broker leads and reads what was written before. The shard belongs to the reader. */
+    /** This broker leads and is loading the log. Only the loader may use the shard. */
     record Loading<S extends CoordinatorShard>(int epoch, S shard, CoordinatorTimers timers)
             implements CoordinatorState<S> {
         Loaded<S> toLoaded(long endOffset) {
@@ -62,6 +62,6 @@ sealed interface CoordinatorState<S extends CoordinatorShard> {
     record Active<S extends CoordinatorShard>(int epoch, S shard, CoordinatorTimers timers)
             implements CoordinatorState<S> {}
 
-    /** This broker leads, but what was written cannot be read. */
+    /** This broker leads, but could not load the log. */
     record Failed<S extends CoordinatorShard>(int epoch) implements CoordinatorState<S> {}
 }

@@ -9,7 +9,7 @@ public interface CoordinatorTimer {
      *
      * @param key names the timer within its shard
      * @param delayMs from now, milliseconds
-     * @param event what is decided when it is due; receives the time then, in ms since the epoch
+     * @param event runs when the timer is due. It receives the current time in ms since the epoch
      */
     void schedule(String key, long delayMs, LongFunction<CoordinatorResult> event);
 

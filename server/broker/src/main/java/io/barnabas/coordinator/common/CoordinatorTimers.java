@@ -93,7 +93,7 @@ final class CoordinatorTimers implements CoordinatorTimer {
         return next == null ? NEVER : next.queuedMs;
     }
 
-    /** Takes out what is due, one after the other, earliest first; each may set and cancel timers. */
+    /** Removes and runs the timers that are due, earliest first. Each may set and cancel timers. */
     void runDue(Consumer<LongFunction<CoordinatorResult>> turn) {
         long now = elapsedMs.getAsLong();
         while (nextMs() <= now) {
@@ -111,14 +111,14 @@ final class CoordinatorTimers implements CoordinatorTimer {
         }
     }
 
-    /** The term is over: nothing that was set happens any more. */
+    /** Cancels all timers at the end of the term. */
     void clear() {
         byKey.clear();
         queue.clear();
         cancelled = 0;
     }
 
-    /** How many places the queue has, cancelled ones included. */
+    /** The number of entries in the queue, including cancelled ones. */
     int queued() {
         return queue.size();
     }

@@ -3,10 +3,10 @@ package io.barnabas.coordinator.common;
 import io.barnabas.storage.producer.VerificationGuard;
 
 /**
- * In whose transaction records are written.
+ * The producer in whose transaction records are written.
  *
- * @param producerId what their batch carries, 0 or more
- * @param producerEpoch what their batch carries, 0 or more
+ * @param producerId the producer id of the batch, 0 or more
+ * @param producerEpoch the producer epoch of the batch, 0 or more
  * @param guard the log's verification guard (KIP-890); null when the transaction is already open here or is not
  *     verified
  */

@@ -44,9 +44,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The groups of one partition of {@code __consumer_offsets}. Every event takes its reply along and answers it exactly
- * once: before it returns, when its records are committed or could not be, or when something else has happened (a
- * JoinGroup waits for its rebalance). Group ids must have been validated before.
+ * The groups of one partition of {@code __consumer_offsets}. Every event has a reply callback, which is called exactly once. The
+ * call comes before the event returns, when its records are committed or have failed, or in a later event: a JoinGroup waits for
+ * its rebalance. The caller must validate group ids.
  */
 public final class GroupCoordinatorShard implements CoordinatorShard {
     private final StoredGroups stored = new StoredGroups();

@@ -11,7 +11,7 @@ public final class GroupPartitioner {
      */
     public static int partitionFor(String groupId, int partitions) {
         int hash = groupId.hashCode();
-        // The one int without a positive twin counts as 0.
+        // Integer.MIN_VALUE has no absolute value and counts as 0.
         return (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % partitions;
     }
 }

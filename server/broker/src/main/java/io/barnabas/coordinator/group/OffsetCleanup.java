@@ -48,7 +48,7 @@ final class OffsetCleanup {
         sweep(decision, "expire", (now, group) -> {
             List<TopicPartition> expired =
                     retention.expired(stored.offsets().of(group.id()), group.retentionBasis(), now.nowMs());
-            // A tombstone would take back what an open transaction is about to commit there.
+            // A tombstone would also delete the offset that an open transaction is about to commit.
             expired.removeIf(partition -> stored.offsets().isPending(group.id(), partition));
             return expired;
         });
@@ -64,7 +64,7 @@ final class OffsetCleanup {
         });
     }
 
-    /** Drops from every group what the rule names, and the groups that are left with nothing. */
+    /** Deletes the offsets that the rule selects in every group, and the groups that have nothing left. */
     private void sweep(
             GroupDecision decision, String job, BiFunction<GroupDecision, Group, List<TopicPartition>> rule) {
         List<CoordinatorRecord> tombstones = new ArrayList<>();
@@ -87,7 +87,7 @@ final class OffsetCleanup {
                         goOn(job, rule);
                     }
                 },
-                // They are found again the next time.
+                // The next run finds these offsets again.
                 error -> log.warn("Failed to write {} tombstones: {}", tombstones.size(), error.message()));
     }
 

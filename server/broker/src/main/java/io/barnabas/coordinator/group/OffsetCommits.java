@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 
 /** OffsetCommit: by members of their group's generation, or by anyone if the group has no members. */
 final class OffsetCommits {
-    /** The client leaves a time to the broker. */
+    /** The request sets no time, so the broker chooses it. */
     private static final long DEFAULT = -1L;
 
     private final GroupConfig config;

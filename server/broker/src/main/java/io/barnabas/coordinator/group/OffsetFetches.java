@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * OffsetFetch: anybody may read any group's offsets. The member ids and epochs of version 9 belong to another group
- * protocol and are ignored.
+ * OffsetFetch: any client may read any group's offsets. The member ids and epochs of version 9 belong to another group protocol
+ * and are ignored.
  */
 final class OffsetFetches {
     private static final long NO_OFFSET = -1L;

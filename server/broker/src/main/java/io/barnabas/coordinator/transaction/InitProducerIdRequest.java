@@ -20,7 +20,7 @@ public record InitProducerIdRequest(
         return freshProducerId != ProducerIdAndEpoch.NO_PRODUCER_ID;
     }
 
-    /** The same question, with an id to use. */
+    /** The same request with an unused producer id. */
     public InitProducerIdRequest withFreshProducerId(long nowMs, long producerId) {
         return new InitProducerIdRequest(nowMs, transactionalId, timeoutMs, expected, producerId);
     }

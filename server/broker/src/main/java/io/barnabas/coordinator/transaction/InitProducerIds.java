@@ -56,7 +56,7 @@ final class InitProducerIds {
             return renew(entry, request, reply);
         }
         if (entry.state() == TransactionState.ONGOING) {
-            // The epoch of the abort is never given out: the producer asks again and gets the one after.
+            // No producer gets the epoch of the abort. The producer retries and gets the next one.
             return ends.abort(
                     request.nowMs(),
                     entry,
@@ -79,7 +79,7 @@ final class InitProducerIds {
                 request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), ProducerIdAndEpoch.NONE, reply);
     }
 
-    /** Whether the one who asks is not the producer that it believes to be. */
+    /** Whether the request has an outdated producer id or epoch and is not a retry. */
     private static boolean isFenced(TransactionEntry entry, InitProducerIdRequest request) {
         ProducerIdAndEpoch expected = request.expected();
         ProducerIdAndEpoch current = entry.metadata().producer();
@@ -89,7 +89,7 @@ final class InitProducerIds {
         return !expected.equals(current) && !isRetry(entry, request);
     }
 
-    /** Whether the last request of this kind was this one, and its answer was lost. */
+    /** Whether the request repeats the previous one, whose response was lost. */
     private static boolean isRetry(TransactionEntry entry, InitProducerIdRequest request) {
         return request.hasExpected() && request.expected().equals(entry.former());
     }

@@ -104,7 +104,7 @@ final class TransactionEnds {
         });
     }
 
-    /** The end is committed: here, or by a former coordinator. */
+    /** Continues after this or a former coordinator has committed the decision to commit or abort. */
     void onPrepared(String transactionalId) {
         TransactionEntry entry = transactions.find(transactionalId);
         if (entry.unmarked().isEmpty()) {
@@ -124,8 +124,8 @@ final class TransactionEnds {
 
     CoordinatorResult onMarkersWritten(long nowMs, TransactionMarker marker, Collection<TopicPartition> partitions) {
         TransactionEntry entry = transactions.find(marker.transactionalId());
-        // What a former term sent may still arrive while this term's own markers are on their way: only when these are
-        // written is nothing left that could hit the next transaction.
+        // Ignore the markers of a former term. Markers of this term may still be in flight, and could end the next
+        // transaction if this one completed before they are written.
         if (entry == null || marker.coordinatorEpoch() != coordinatorEpoch || !entry.awaits(marker)) {
             return CoordinatorResult.nothing();
         }

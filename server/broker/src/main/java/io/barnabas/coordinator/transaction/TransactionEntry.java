@@ -10,7 +10,7 @@ final class TransactionEntry {
     private TransactionMetadata metadata;
     /** Whether the latest record is not committed yet. Until then no other change is possible. */
     private boolean uncommitted;
-    /** Who the producer was before it was given its present id and epoch at its own request (KIP-360). */
+    /** The producer's id and epoch before it requested the current ones (KIP-360). */
     private ProducerIdAndEpoch former = ProducerIdAndEpoch.NONE;
     /** Partitions that still lack their marker. */
     private final Set<TopicPartition> unmarked = new TreeSet<>();
@@ -57,7 +57,7 @@ final class TransactionEntry {
         return unmarked;
     }
 
-    /** Whether this marker is one that is waited for. */
+    /** Whether the transaction waits for this marker to be written. */
     boolean awaits(TransactionMarker marker) {
         return state().isPrepare()
                 && !uncommitted

@@ -29,7 +29,7 @@ final class TransactionExpiry {
         this.log = log;
     }
 
-    /** A batch at a time; what is left follows when that is committed. */
+    /** Expires one batch of ids. The next batch follows when this one is committed. */
     CoordinatorResult expire(long nowMs) {
         List<CoordinatorRecord> tombstones = new ArrayList<>();
         int characters = 0;

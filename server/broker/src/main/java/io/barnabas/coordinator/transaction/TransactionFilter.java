@@ -36,7 +36,7 @@ public final class TransactionFilter {
         }
     }
 
-    /** Names that are no state's. */
+    /** The requested names that match no state. */
     public List<String> unknownStates() {
         return List.copyOf(unknownStates);
     }

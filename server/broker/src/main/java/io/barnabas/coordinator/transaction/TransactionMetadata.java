@@ -9,12 +9,12 @@ import java.util.TreeSet;
 /**
  * The persisted state of a transactional id. Immutable: every step creates a new one.
  *
- * @param transactionalId whose
+ * @param transactionalId the id to which this state belongs
  * @param producerId the id its records carry
  * @param producerEpoch the newest epoch of that id: older ones are fenced
  * @param timeoutMs maximum duration of a transaction in milliseconds
- * @param state where it is
- * @param partitions what the transaction touches; nothing when it is complete
+ * @param state the state of the transaction
+ * @param partitions the partitions of the transaction; empty when it is complete
  * @param startMs when the transaction began, ms since the epoch; {@link #NO_TIME} before the first one
  * @param lastUpdateMs when this was decided, ms since the epoch
  */
@@ -58,7 +58,7 @@ public record TransactionMetadata(
     }
 
     /**
-     * The end is decided.
+     * Returns the state that prepares the commit or abort.
      *
      * @param epoch of the markers; a newer one than now fences the producer
      */

@@ -29,7 +29,7 @@ public final class TransactionRecords {
         return keyVersion == KEY_VERSION ? new TransactionLogValue() : null;
     }
 
-    /** A transactional id as it is from now on. */
+    /** Returns the record that stores this state of a transactional id. */
     static CoordinatorRecord of(TransactionMetadata metadata) {
         TransactionLogValue value = new TransactionLogValue()
                 .setProducerId(metadata.producerId())
@@ -43,7 +43,7 @@ public final class TransactionRecords {
         return new CoordinatorRecord(key(metadata.transactionalId()), KEY_VERSION, value, VALUE_VERSION);
     }
 
-    /** The end of a transactional id. */
+    /** Returns the tombstone that deletes a transactional id. */
     static CoordinatorRecord tombstone(String transactionalId) {
         return CoordinatorRecord.tombstone(key(transactionalId), KEY_VERSION);
     }

@@ -52,7 +52,7 @@ public final class TransactionShard implements CoordinatorShard {
         transactions.replay(record);
     }
 
-    /** What a former coordinator decided is carried out; what it left open ends by its own producer or by time. */
+    /** Completes the commits and aborts that a former coordinator prepared. Open transactions end by EndTxn or time-out. */
     @Override
     public void onLoaded(long nowMs) {
         for (TransactionEntry entry : transactions.all()) {
@@ -94,7 +94,7 @@ public final class TransactionShard implements CoordinatorShard {
         return partitions.add(nowMs, transactionalId, producer, added, reply);
     }
 
-    /** AddPartitionsToTxn that only asks; TRANSACTION_ABORTABLE for partitions that do not belong to the transaction. */
+    /** Handles AddPartitionsToTxn that only verifies. Partitions outside the transaction get TRANSACTION_ABORTABLE. */
     public CoordinatorResult verifyPartitions(
             String transactionalId,
             ProducerIdAndEpoch producer,

@@ -38,12 +38,12 @@ public enum TransactionState {
         this.displayName = displayName;
     }
 
-    /** What is written. */
+    /** The number in the log. */
     public byte id() {
         return id;
     }
 
-    /** What tools show. */
+    /** The name that tools show. */
     public String displayName() {
         return displayName;
     }

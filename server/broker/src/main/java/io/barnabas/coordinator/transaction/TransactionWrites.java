@@ -23,10 +23,10 @@ final class TransactionWrites {
     }
 
     /**
-     * Writes a state. Nothing may be uncommitted of that id.
+     * Writes a state. The transactional id must have no uncommitted record.
      *
-     * @param onCommitted what follows once it is committed, be it late; not called when it was not written or this
-     *     broker leads no more
+     * @param onCommitted called when the state is committed, even after the time-out. Not called if the append failed or this
+     *     broker no longer leads
      * @param reply gets NONE if it was committed in time, otherwise the error for the client
      */
     CoordinatorResult write(TransactionMetadata next, Runnable onCommitted, Consumer<Errors> reply) {

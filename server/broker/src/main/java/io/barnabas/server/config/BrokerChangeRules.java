@@ -124,7 +124,7 @@ final class BrokerChangeRules {
         }
     }
 
-    /** A pool may at most double or halve in one step, so that a slip of the finger does not stop the broker. */
+    /** A pool may at most double or halve in one step, so that a typing error does not stop the broker. */
     private static void throwIfThreadsJump(KafkaConfig before, KafkaConfig after) {
         for (String pool : THREAD_POOLS) {
             int current = before.getInt(pool);
@@ -164,7 +164,7 @@ final class BrokerChangeRules {
         }
     }
 
-    /** What tiered storage keeps locally is a part of the whole. -1 is no limit, -2 the limit of the whole. */
+    /** The local retention of tiered storage must not exceed the total retention. -1 means no limit, -2 the total retention. */
     private static void throwIfLocalExceedsTotal(String localKey, String totalKey, long total, KafkaConfig after) {
         long local = after.getLong(localKey);
         if (total == -1 || local == -2) {

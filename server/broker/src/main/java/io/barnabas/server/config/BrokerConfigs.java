@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A broker's configuration with what was changed while it runs: its file, the overrides of all brokers, its own
- * overrides. Immutable; each change gives a new value. Answers which value counts and why.
+ * A broker's configuration: its file, the dynamic overrides of all brokers, and its own overrides. It resolves the effective
+ * value of each key and its source. Immutable: each change returns a new instance.
  */
 public final class BrokerConfigs {
     private final KafkaConfig fileConfig;
@@ -63,8 +63,8 @@ public final class BrokerConfigs {
     }
 
     /**
-     * With what is stored about brokers, as far as this broker can use it: an override that is wrong (it may be older
-     * than this release, or written past every check) must not keep the broker from running.
+     * Returns a copy with the stored overrides. Invalid overrides are ignored, so that they cannot stop the broker. They may come
+     * from an older release, or have been written without validation.
      *
      * @param onIgnored called with a sentence about each ignored override, which should be logged as an error
      */
@@ -123,7 +123,7 @@ public final class BrokerConfigs {
         return KafkaConfig.of(settings);
     }
 
-    /** An override of one duration replaces the others that mean the same, else hours in the file would still count. */
+    /** An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file could still apply. */
     private static void override(Map<String, String> settings, Map<String, String> overrides) {
         overrides.forEach((name, value) -> {
             if (!ConfigSynonyms.isListenerKey(name)) {
@@ -231,7 +231,7 @@ public final class BrokerConfigs {
                 key.map(ConfigKey::doc).orElse(null));
     }
 
-    /** Whether the very key (a listener's key is another one) can change while the broker runs. */
+    /** Whether exactly this key can change while the broker runs. A key with a listener's prefix is a different key. */
     static boolean isDynamic(String name) {
         return BrokerConfigDef.DEF
                 .key(name)

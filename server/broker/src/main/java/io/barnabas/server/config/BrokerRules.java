@@ -181,7 +181,7 @@ final class BrokerRules {
         }
     }
 
-    /** Complains about the key that was given, though another one of finer unit may be the one in the code. */
+    /** Reports the key that the operator has set. The code may read a synonym with a finer unit. */
     private static ConfigException invalidDuration(KafkaConfig config, String reason, String... keys) {
         String given = keys[keys.length - 1];
         for (int i = keys.length - 1; i >= 0; i--) {

@@ -68,7 +68,7 @@ public final class BrokerSecrets {
     }
 
     /**
-     * Returns changed settings as they are to be stored.
+     * Returns the changed settings in their stored form.
      *
      * @param resourceName the broker's id, or empty for the default of all brokers
      * @param changed in clear text

@@ -148,8 +148,8 @@ final class ConfigAdvice {
     }
 
     /**
-     * Settings that ask for protection this release cannot give. Starting without it would open what the operator
-     * meant to close, so these are reasons not to start.
+     * Returns reasons not to start: settings that require a protection which this release does not have. Starting without it
+     * would allow access that the operator meant to deny.
      */
     static List<String> refusals(KafkaConfig config) {
         List<String> refusals = new ArrayList<>();

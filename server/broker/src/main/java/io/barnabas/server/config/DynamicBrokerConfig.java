@@ -64,7 +64,7 @@ public final class DynamicBrokerConfig {
         listener.accept(current);
     }
 
-    /** Follows the store from now on; what was changed since the broker began to start is caught up with. */
+    /** Follows changes in the store from now on, and applies those made since the broker began to start. */
     public void follow(ConfigStore store) {
         ConfigChangeListener listener = new ConfigChangeListener() {
             @Override
@@ -90,7 +90,7 @@ public final class DynamicBrokerConfig {
         });
     }
 
-    /** Takes the stored overrides of all brokers or of this one; on the executor. */
+    /** Applies the stored overrides of all brokers or of this one. Runs on the executor. */
     private void update(ConfigEntity entity, Map<String, String> stored) {
         Map<String, String> overrides = secrets.decrypt(stored, ignored -> LOG.error("{}", ignored));
         BrokerConfigs before = current;
@@ -123,7 +123,7 @@ public final class DynamicBrokerConfig {
                 || part.reconfigurableConfigs().contains(ConfigSynonyms.baseName(name));
     }
 
-    /** The keys whose value in force is another. */
+    /** The keys whose effective value has changed. */
     private static Set<String> changed(BrokerConfigs before, BrokerConfigs after) {
         Set<String> names = new TreeSet<>();
         for (BrokerConfigs each : List.of(before, after)) {

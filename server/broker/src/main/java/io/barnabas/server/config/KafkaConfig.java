@@ -122,7 +122,7 @@ public final class KafkaConfig {
 
     // The broker.
 
-    /** broker.id; -1 when it is to be generated. */
+    /** broker.id; -1 to generate one. */
     public int brokerId() {
         return getInt("broker.id");
     }

@@ -61,7 +61,7 @@ final class ListenerChangeRules {
         return settings;
     }
 
-    /** The other brokers would take this one for dead before they know the new address. */
+    /** The other brokers would consider this one dead before they learn the new address. */
     private static void throwIfMoved(String name, Optional<Listener> before, Optional<Listener> after) {
         if (!Objects.equals(before, after)) {
             throw new ConfigException(

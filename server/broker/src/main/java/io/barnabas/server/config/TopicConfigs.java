@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Topic-level settings: what a topic starts from on this broker, and what it may override. */
+/** Derives the defaults of topic settings on this broker, and validates the overrides of topics. */
 public final class TopicConfigs {
     private TopicConfigs() {}
 
-    /** The broker's keys that make up what a topic has that overrides nothing. */
+    /** The broker keys that provide the defaults of topics. */
     public static Set<String> brokerKeys() {
         return TopicConfigDef.serverKeys();
     }
 
-    /** What a topic has that overrides nothing: the broker's settings, under the topic's names. */
+    /** Returns the defaults of topics: the broker's settings under their topic-level keys. */
     static Map<String, String> defaults(KafkaConfig config) {
         Map<String, String> defaults = new HashMap<>();
         for (ConfigKey key : TopicConfigDef.DEF.keys().values()) {
@@ -40,7 +40,7 @@ public final class TopicConfigs {
         return defaults;
     }
 
-    /** A limit left at "none" follows the older key that stood for both (KIP-937). */
+    /** If the limit is not set, it takes the value of the older key that covered both past and future (KIP-937). */
     private static void putTimestampLimit(Map<String, String> defaults, String key) {
         if (defaults.get(key).equals(Long.toString(Long.MAX_VALUE))) {
             defaults.put(key, defaults.get("message.timestamp.difference.max.ms"));

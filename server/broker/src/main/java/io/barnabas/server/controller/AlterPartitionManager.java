@@ -67,7 +67,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
             if (replaced != null) {
                 replaced.verdict().onVerdict(Errors.OPERATION_NOT_ATTEMPTED, null);
             }
-            // Not at once: others may propose in this very moment.
+            // Send in a later task, so that other proposals of this moment share the request.
             execute(this::maybeSend);
         });
     }
@@ -159,7 +159,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
         }
     }
 
-    /** Once more, a little later, but for those that something newer was proposed for. */
+    /** Retries the proposals after a pause, except those that a newer proposal has replaced. */
     private void retry(List<Item> items) {
         for (Item item : items) {
             if (unsent.putIfAbsent(item.proposal().partition(), item) != null) {

@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** From proposals of in-sync sets to AlterPartition, in each of its versions, and back. */
+/** Converts proposals of in-sync sets to AlterPartition requests of each version, and reads the responses. */
 final class AlterPartitionMessages {
     private static final short FIRST_VERSION_WITH_EPOCHS = 3;
     private static final short FIRST_VERSION_BY_TOPIC_ID = 2;

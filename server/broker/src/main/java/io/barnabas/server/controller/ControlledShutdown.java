@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the controller move this broker's leaderships away before it stops (KIP-49). For the thread that stops the broker,
- * which it blocks: at most controlled.shutdown.max.retries times the socket time-out and the pause.
+ * Asks the controller to move this broker's leaderships away before it stops (KIP-49). It blocks the thread that stops the
+ * broker, for at most controlled.shutdown.max.retries times the sum of the socket time-out and the backoff.
  */
 public final class ControlledShutdown {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
-    /** A controller that is about to be elected is waited for; a cluster without one is not. */
+    /** How long to wait for a controller: long enough for an election, but limited because the cluster may have none. */
     private static final long CONTROLLER_PATIENCE_MS = 2_000;
 
     private static final long LOOK_MS = 100;
@@ -62,7 +62,7 @@ public final class ControlledShutdown {
         this.time = time;
     }
 
-    /** Returns when this broker leads nothing that another could lead, or when that was tried often enough. */
+    /** Returns when this broker leads no partition that another could lead, or when the retries are used up. */
     public void run() {
         if (!settings.enabled() || finder.isAlone()) {
             return;
@@ -136,7 +136,7 @@ public final class ControlledShutdown {
         }
     }
 
-    /** Shorter when the others go meanwhile, as when a whole cluster is stopped: then there is nothing to wait for. */
+    /** The pause ends early if all other brokers have stopped, as in the shutdown of a whole cluster. */
     private void pause(long ms) throws InterruptedException {
         long endNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(ms);
         CountDownLatch never = new CountDownLatch(1);

@@ -220,7 +220,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         }
     }
 
-    /** Brokers that are not the controller answer ControlledShutdown in words of their own. */
+    /** A broker that is not the controller may answer ControlledShutdown with STALE_CONTROLLER_EPOCH. */
     private static boolean isNotControllers(ApiMessage response) {
         if (response instanceof ControlledShutdownResponseData answer) {
             return answer.errorCode() == Errors.STALE_CONTROLLER_EPOCH.code()

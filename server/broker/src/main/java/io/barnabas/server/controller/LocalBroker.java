@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the controller's orders at this broker, in order, on a thread that may touch the disk: its own controller's
- * by a direct call, another's out of the request handlers.
+ * Applies the controller's requests to this broker, in order, on a thread that may access the disk. The local controller calls it
+ * directly. Requests of a remote controller come from the request handlers.
  */
 public final class LocalBroker {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
@@ -32,7 +32,7 @@ public final class LocalBroker {
     /**
      * Carries out LeaderAndIsr, UpdateMetadata or StopReplica.
      *
-     * @param version the request's, which the answer is made for
+     * @param version the version of the request and its response
      * @param onDone the answer, on the executing thread
      * @param onFailure called instead when carrying it out failed unexpectedly
      */
@@ -47,9 +47,9 @@ public final class LocalBroker {
     }
 
     /**
-     * A log is loaded: the role that waited for it begins.
+     * Applies the role that waited for this log to load.
      *
-     * @param onFailed called when it cannot, on the executing thread
+     * @param onFailed called if that fails, on the executing thread
      */
     public void onLogSettled(TopicPartition tp, Runnable onFailed) {
         try {

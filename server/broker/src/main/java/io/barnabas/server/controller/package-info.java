@@ -1,7 +1,7 @@
 /**
  * Requests between the controller and brokers, in both directions.
  *
- * <p>Deterministic given the executors and links it is handed. Never enters: what the controller decides ({@code
- * io.barnabas.controller}), how bytes travel ({@code server.network}).
+ * <p>The code is deterministic: executors and links are passed in. The controller's decisions are in
+ * {@code io.barnabas.controller}, and the transport is in {@code server.network}.
  */
 package io.barnabas.server.controller;

@@ -129,7 +129,7 @@ final class FetchSessionClient {
     }
 
     /**
-     * Takes the leader's answer as a whole.
+     * Updates the session from the top-level fields of the leader's response.
      *
      * @param error of the answer
      * @param answeredSessionId of the answer

@@ -136,7 +136,7 @@ final class FetcherLogger {
     void applyFailed(FollowedPartition partition, RuntimeException failure) {
         Errors error = FollowedPartition.errorOf(failure);
         if (failure instanceof DiskFullException) {
-            // The log directory has its own line about it.
+            // The log directory logs this failure itself.
             LOG.debug("{}Partition {} pauses: {}", ident, partition.topicPartition(), failure.getMessage());
         } else if (error == Errors.CORRUPT_MESSAGE) {
             LOG.error(
@@ -162,7 +162,7 @@ final class FetcherLogger {
         }
     }
 
-    /** The leader refuses the partition. What happens whenever a leader moves is not worth a line. */
+    /** Logs the leader's error for a partition. Errors that are normal during a change of leader are logged at DEBUG or INFO. */
     void refused(FollowedPartition partition, Errors error) {
         TopicPartition tp = partition.topicPartition();
         switch (error) {

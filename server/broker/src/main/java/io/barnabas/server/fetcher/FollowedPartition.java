@@ -52,7 +52,7 @@ final class FollowedPartition implements Runnable {
     private final ReplicaFetcher fetcher;
     private volatile boolean released;
 
-    /** Of the loop. Metrics read it, too. */
+    /** Changed on the fetcher's loop. Metrics read it, too. */
     private volatile Phase phase = Phase.STOPPED;
 
     /** How many offsets were missing to the leader's high watermark after the last answer. */
@@ -70,7 +70,7 @@ final class FollowedPartition implements Runnable {
     private RuntimeException failure;
     private FollowerLog.Truncation truncation;
 
-    /** Of {@link FetchSessionClient}: whether it is fetched. */
+    /** Whether the partition is fetched. {@link FetchSessionClient} owns this field. */
     boolean wanted;
 
     /** Whether the leader has it in the session. */
@@ -79,7 +79,7 @@ final class FollowedPartition implements Runnable {
     /** Whether the next request must contain it. */
     boolean changed;
 
-    /** Of {@link ReplicaFetcher}: failures in a row, and whether it waits after one. */
+    /** The number of consecutive failures. {@link ReplicaFetcher} owns this field and the backoff state. */
     int failures;
 
     boolean delayed;
@@ -200,7 +200,7 @@ final class FollowedPartition implements Runnable {
                 || data.logStartOffset() > logStartOffset;
     }
 
-    /** An answer that left everything as it was. */
+    /** Handles a response that changes nothing in the log. */
     void onNoNews(PartitionData data) {
         failures = 0;
         noteLag(data, fetchOffset);
@@ -248,7 +248,7 @@ final class FollowedPartition implements Runnable {
         }
     }
 
-    /** Without a leader epoch there is nothing to compare: only what is committed is kept. */
+    /** A log without a leader epoch cannot be compared with the leader's, so it is truncated to the high watermark. */
     private void chooseStart() {
         FetcherVersions versions = fetcher.versions();
         if (log.latestEpoch() < 0) {
@@ -289,7 +289,7 @@ final class FollowedPartition implements Runnable {
         truncation = log.truncateToEpochEnd(end);
         boolean same = truncation.to() == truncation.from() && log.latestEpoch() == epochBefore;
         if (same && answer != null) {
-            // Asking the same again would be answered the same, as fast as the network goes.
+            // The same request would get the same response, in an endless loop without a pause.
             throw new IllegalStateException("The leader of " + topicPartition + " says that the logs part at " + end
                     + ", but there is nothing to truncate");
         }
@@ -313,14 +313,14 @@ final class FollowedPartition implements Runnable {
         phase = Phase.FETCHING;
     }
 
-    /** Why the last task failed, null when it did not; asked once. */
+    /** Returns and clears the failure of the last task, or null if it succeeded. */
     RuntimeException takeFailure() {
         RuntimeException taken = failure;
         failure = null;
         return taken;
     }
 
-    /** What the last task took off the log, null for nothing; asked once. */
+    /** Returns and clears the truncation of the last task, or null if there was none. */
     FollowerLog.Truncation takeTruncation() {
         FollowerLog.Truncation taken = truncation;
         truncation = null;

@@ -3,8 +3,8 @@ package io.barnabas.server.fetcher;
 import io.barnabas.common.TopicPartition;
 
 /**
- * follower.replication.throttled.rate: followers that have not caught up yet, of the partitions it is set for, wait when
- * more was copied than is allowed. Any thread; must not block.
+ * Applies follower.replication.throttled.rate. Throttled partitions that have not caught up are not fetched while the rate is
+ * exceeded. Implementations must be thread-safe and must not block.
  */
 public interface FollowerThrottle {
     /** No throttle. */
@@ -29,6 +29,6 @@ public interface FollowerThrottle {
     /** Whether throttled partitions have to wait now. */
     boolean isExceeded();
 
-    /** Bytes of a throttled partition came. */
+    /** Counts bytes fetched for a throttled partition. */
     void record(long bytes);
 }

@@ -40,7 +40,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
             FollowerThrottle throttle,
             Metrics metrics) {}
 
-    /** A leader's fetchers by number; those no partition fell to are null. */
+    /** A leader's fetchers by number. Fetchers without partitions are null. */
     private static final class Leader {
         private final int id;
         private EndPoint endPoint;
@@ -152,7 +152,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         }
     }
 
-    /** Addresses of brokers may be others than they were: call after each change of the cluster's metadata. */
+    /** Picks up changed addresses of brokers. Call after each change of the cluster's metadata. */
     public synchronized void onMetadataChange() {
         if (closed) {
             return;
@@ -166,7 +166,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         }
     }
 
-    /** num.replica.fetchers is another. */
+    /** Applies a new value of num.replica.fetchers. */
     public synchronized void resize(int newNumFetchers) {
         if (closed || newNumFetchers == numFetchers) {
             return;

@@ -54,7 +54,7 @@ final class LeaderQuestions {
         return open.isEmpty();
     }
 
-    /** The next request: about all partitions that have the same question as the first. */
+    /** Builds the next request, for all partitions that are in the same phase as the first. */
     ApiMessage next() {
         askedPhase = open.values().iterator().next().phase();
         asked = new LinkedHashMap<>();
@@ -107,7 +107,7 @@ final class LeaderQuestions {
         return new ListOffsetsRequestData().setReplicaId(config.brokerId()).setTopics(new ArrayList<>(topics.values()));
     }
 
-    /** Deals an answer out; a partition that it leaves out, or that is not asked about any more, is passed over. */
+    /** Passes each partition its result. Skips partitions that are missing in the response or no longer wait for it. */
     void onResponse(ApiMessage response, Answers answers) {
         if (response instanceof OffsetForLeaderEpochResponseData epochs) {
             epochs.topics().forEach(topic -> topic.partitions().forEach(each -> {

@@ -316,14 +316,14 @@ final class ReplicaFetcher {
         for (int i = 0; i < answers.size(); i++) {
             PartitionData answer = answers.get(i);
             FollowedPartition partition = partitions.get(answer.partitionIndex());
-            // One that has changed was not in the request: the answer is for a former role of the same partition.
+            // A changed partition was not in the request. The response belongs to its former role.
             if (partition != null && partition.wanted && !partition.changed && !partition.isReleased()) {
                 apply(partition, answer);
             }
         }
     }
 
-    /** The answer names topics, and some have ids here: rare, while a cluster is upgraded. */
+    /** Finds a topic that the response names but that is stored here by id. This is rare, and happens during an upgrade. */
     private Object keyOf(String topic) {
         if (byTopic.containsKey(topic)) {
             return topic;

@@ -150,7 +150,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
         return partitions;
     }
 
-    /** One partition that cannot be added keeps all others out, which have the error OPERATION_NOT_ATTEMPTED then. */
+    /** If one partition cannot be added, none is added. The valid ones get OPERATION_NOT_ATTEMPTED. */
     private Errors whyNotAttempted(TopicPartition partition, Predicate<String> writable) {
         if (!writable.test(partition.topic())) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * ApiVersions 0 to 4: what this broker serves, exactly (KIP-35, KIP-511).
+ * ApiVersions 0 to 4: lists exactly the APIs and versions that this broker serves (KIP-35, KIP-511).
  *
  * <p>Features are those of a broker of Apache Kafka 3.9 in ZooKeeper mode that never had {@code UpdateFeatures} called:
  * none supported, none finalized, in epoch 0.
  */
 public final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData> {
     private static final short FIRST_VERSION_WITH_CLIENT_INFORMATION = 3;
-    /** KIP-511: names and versions start and end with a letter or digit, and have only a few signs between. */
+    /** KIP-511: names and versions start and end with a letter or digit, and may also contain dots and hyphens. */
     private static final Pattern CLIENT_INFORMATION = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final List<ApiVersion> served;

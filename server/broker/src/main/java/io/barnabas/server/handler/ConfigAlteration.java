@@ -51,7 +51,7 @@ public final class ConfigAlteration {
      * Changes a resource, or only checks whether it could be changed.
      *
      * @param context the client, which needs the permission for it
-     * @param change from the present overrides to the new ones; throws what the client is to see
+     * @param change maps the current overrides to the new ones, or throws the error for the client
      * @return the outcome; never fails
      */
     CompletableFuture<Outcome> alter(
@@ -144,7 +144,7 @@ public final class ConfigAlteration {
                         slowTasks);
     }
 
-    /** Another change was faster. Returns how many attempts are left. */
+    /** Called after a concurrent change. Returns how many attempts are left. */
     private static int throwIfLast(ConfigEntity entity, int attempts) {
         if (attempts == 1) {
             throw new ApiException(

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The orders of another broker's controller: LeaderAndIsr 0 to 7, StopReplica 0 to 4, UpdateMetadata 0 to 8. They are
- * carried out in the order they came in, on a thread that may touch the disk.
+ * Handles the requests of a remote controller: LeaderAndIsr 0 to 7, StopReplica 0 to 4, UpdateMetadata 0 to 8. They are applied
+ * in the order of their arrival, on a thread that may access the disk.
  */
 public final class ControllerOrderHandler<Q extends ApiMessage> implements RequestHandler<Q> {
     /** First version of LeaderAndIsr whose answer names topics by id. */
@@ -37,7 +37,7 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
         this.errorResponse = errorResponse;
     }
 
-    /** One for each of the three. */
+    /** Returns one handler for each of the three APIs. */
     public static List<RequestHandler<?>> all(LocalBroker localBroker) {
         return List.of(
                 new ControllerOrderHandler<LeaderAndIsrRequestData>(

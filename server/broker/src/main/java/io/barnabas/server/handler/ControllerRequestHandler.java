@@ -56,7 +56,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
     }
 
     /**
-     * One for each of those between brokers.
+     * Returns the handlers of the APIs between brokers.
      *
      * @param controller this broker's part in the controllership; null while it is starting
      */
@@ -89,7 +89,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
     }
 
     /**
-     * One for each of the two that are about reassignments.
+     * Returns the handlers of the two reassignment APIs.
      *
      * @param controller as above
      */
@@ -113,7 +113,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
                                 .setErrorMessage(message)));
     }
 
-    /** Brokers that are not the controller call their epoch stale here, where all else is NOT_CONTROLLER. */
+    /** A broker that is not the controller answers this API with STALE_CONTROLLER_EPOCH instead of NOT_CONTROLLER. */
     private static CompletableFuture<ControlledShutdownResponseData> controlledShutdown(
             Controller controller, ControlledShutdownRequestData request) {
         return controller

@@ -59,7 +59,7 @@ public final class CoordinatorTopic {
 
     /**
      * @param kind which topic
-     * @param creation creates it once, however many ask
+     * @param creation creates the topic once, also for concurrent requests
      * @param waits for its leaders
      */
     public CoordinatorTopic(

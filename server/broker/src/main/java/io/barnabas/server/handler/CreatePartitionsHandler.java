@@ -104,7 +104,7 @@ public final class CreatePartitionsHandler implements RequestHandler<CreateParti
             }
         }
         results.forEach((name, result) -> {
-            // Apache allows it: at its next restart, most groups have lost their offsets.
+            // Apache allows this, and most groups then lose their offsets at the next restart.
             if (InternalTopics.contains(name) && wanted.remove(name) != null) {
                 result.setErrorCode(Errors.INVALID_PARTITIONS.code())
                         .setErrorMessage("The number of partitions of '" + name + "' cannot change: it decides in which"

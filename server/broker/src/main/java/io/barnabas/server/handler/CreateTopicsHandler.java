@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 
 /** CreateTopics 0 to 7, at the controller. Answers when all partitions of the new topics have leaders. */
 public final class CreateTopicsHandler implements RequestHandler<CreateTopicsRequestData> {
-    /** The log of KRaft controllers. A topic of this name would stand in the way of a migration. */
+    /** The log of KRaft controllers. A topic with this name would block a migration. */
     private static final String CLUSTER_METADATA_TOPIC = "__cluster_metadata";
 
     private static final short FIRST_VERSION_WITH_STRICT_QUOTA = 6;

@@ -33,7 +33,7 @@ public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsReq
     @Override
     public void handle(RequestContext context, DeleteGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
-        // One that is named twice is deleted, and answered for, once.
+        // A group that is named twice is deleted once and has one result.
         List<String> ids = new ArrayList<>(new LinkedHashSet<>(request.groupsNames()));
         ShardResponses<DeletableGroupResult> responses = new ShardResponses<>(
                 ids.size(), answers -> context.respond(new DeleteGroupsResponseData().setResults(answers)));

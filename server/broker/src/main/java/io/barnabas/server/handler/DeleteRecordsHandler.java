@@ -48,7 +48,7 @@ public final class DeleteRecordsHandler implements RequestHandler<DeleteRecordsR
         for (DeleteRecordsTopic topic : request.topics()) {
             count += topic.partitions().size();
         }
-        // One more for this loop, so that the answer cannot leave before it ends.
+        // The loop itself counts as one, so that the response is not sent before the loop ends.
         AtomicInteger remaining = new AtomicInteger(count + 1);
         for (DeleteRecordsTopic topic : request.topics()) {
             DeleteRecordsTopicResult topicResult = new DeleteRecordsTopicResult().setName(topic.name());

@@ -89,7 +89,7 @@ public final class DescribeConfigsHandler implements RequestHandler<DescribeConf
     private static void fail(DescribeConfigsResult result, Throwable failure) {
         Throwable cause = Futures.cause(failure);
         result.setErrorCode(Errors.forException(failure).code());
-        // That a topic is unknown goes without words: Apache's tools print none there.
+        // An unknown topic gets no error message, because Apache's tools print none for it.
         if (!(cause instanceof ApiException api && api.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION)) {
             result.setErrorMessage(cause.getMessage());
         }
@@ -188,7 +188,7 @@ public final class DescribeConfigsHandler implements RequestHandler<DescribeConf
         }
         if (version >= 3) {
             line.setConfigType(config.typeId());
-            // Null, not empty, for who did not ask.
+            // The documentation is null, not empty, if the client did not request it.
             line.setDocumentation(request.includeDocumentation() ? config.documentation() : null);
         }
         return line;

@@ -20,7 +20,7 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 
-/** DescribeProducers 0 (KIP-664): who writes to partitions of this broker, led or followed. */
+/** DescribeProducers 0 (KIP-664): the producers of partitions that this broker leads or follows. */
 public final class DescribeProducersHandler implements RequestHandler<DescribeProducersRequestData> {
     private static final long NO_TRANSACTION = -1;
 

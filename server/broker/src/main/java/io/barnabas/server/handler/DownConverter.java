@@ -119,7 +119,7 @@ final class DownConverter {
         out.writeBytes(copy);
     }
 
-    /** A record is held as a whole here, so a batch that unpacks to gigabytes must not get that far. */
+    /** The conversion holds a whole record in memory, so it must refuse a batch that decompresses to gigabytes. */
     private void throwIfTooLarge(RecordBatch batch) {
         if (!batch.isCompressed()
                 || batch.magic() < RecordBatch.MAGIC_VALUE_V2

@@ -3,7 +3,7 @@ package io.barnabas.server.handler;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Work that takes much memory, done by one request at a time; the others wait in their order. Safe for any thread. */
+/** Runs memory-intensive work for one request at a time. Other requests wait in the order of their arrival. Thread-safe. */
 final class ExclusiveTasks {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean taken;
@@ -20,7 +20,7 @@ final class ExclusiveTasks {
         work.run();
     }
 
-    /** The work is done: the next begins, on this thread. */
+    /** Ends the current work and starts the next on this thread. */
     void end() {
         Runnable next;
         synchronized (this) {

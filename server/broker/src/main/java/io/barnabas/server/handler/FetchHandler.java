@@ -95,7 +95,10 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         }
     }
 
-    /** A replica id proves nothing. Without the permission there is no session either: followers' sessions are kept longer. */
+    /**
+     * Any client can send a replica id, so the permission is checked. A client without it gets no session either, because
+     * followers' sessions are kept longer.
+     */
     private void fetchAsFollower(RequestContext context, FetchContext fetch, FetchParams params) {
         if (Permissions.authorizeCluster(context, AclOperation.CLUSTER_ACTION)) {
             replicaManager.fetchRecords(new Operation(context, fetch, fetch.wanted(), List.of(), params));
@@ -120,7 +123,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
 
     @Override
     public ApiMessage errorResponse(FetchRequestData request, short version, Errors error, String message) {
-        // In each partition, as versions before 7 need it, and once for all.
+        // The error is set at the top level, and in each partition for versions before 7.
         return new FetchResponseData()
                 .setErrorCode(error.code())
                 .setSessionId(request.sessionId())
@@ -168,7 +171,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 leaderOnly ? null : clientOf(request, context));
     }
 
-    /** The request under way, with the way back to the fetcher. */
+    /** A Fetch request in progress, with the context for its response. */
     private final class Operation extends FetchOperation {
         private final RequestContext context;
         private final FetchContext fetch;
@@ -285,7 +288,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             return moved || read.sizeInBytes() > 0 || read.isElsewhere();
         }
 
-        /** The topic's part of the response: the last one when it is the same topic still. */
+        /** Returns the topic's entry in the response. Reuses the last entry if it is for the same topic. */
         private FetchableTopicResponse topicOf(
                 FetchResponseData response, FetchableTopicResponse last, FetchPartition partition) {
             if (last != null && last.topicId().equals(partition.topicId()) && isSameName(last.topic(), partition)) {

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Small helps with futures. */
+/** Helper methods for futures. */
 final class Futures {
     private Futures() {}
 
-    /** What really failed: futures wrap failures in exceptions of their own. */
+    /** Returns the cause of a failure without the exceptions that futures wrap around it. */
     static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -19,7 +19,7 @@ final class Futures {
         return cause;
     }
 
-    /** Done when all are done, well or not; itself it never fails. */
+    /** Completes when all futures have completed, successfully or not. Never fails. */
     static CompletableFuture<Void> allSettled(Collection<? extends CompletableFuture<?>> futures) {
         return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]))
                 .handle((nothing, failure) -> null);

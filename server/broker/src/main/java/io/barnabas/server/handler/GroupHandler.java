@@ -52,7 +52,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
         return apiKey;
     }
 
-    /** Subscriptions and assignments are bytes to the broker. Those of large Kafka Streams applications have many. */
+    /** The broker treats subscriptions and assignments as bytes. They can be large in Kafka Streams applications. */
     @Override
     public int maxRequestBytes() {
         return switch (apiKey) {
@@ -87,8 +87,8 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     }
 
     /**
-     * While a group is being loaded, a heartbeat is answered as if all were well, and the leader's assignment, whose
-     * rebalance is forgotten, with another rebalance: some clients (aiokafka) give up on any other answer. So does Apache.
+     * While a group is loading, Heartbeat gets NONE and SyncGroup gets REBALANCE_IN_PROGRESS, as in Apache Kafka. Some clients
+     * (aiokafka) give up on any other error.
      */
     static Errors answerTo(ApiKeys api, Errors refusal) {
         if (refusal != Errors.COORDINATOR_LOAD_IN_PROGRESS) {

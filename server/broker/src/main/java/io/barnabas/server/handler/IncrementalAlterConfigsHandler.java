@@ -46,7 +46,7 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler<Incr
         return 1;
     }
 
-    /** A resource, to find out which is named twice. */
+    /** Identifies a resource, to detect duplicates in a request. */
     private record Resource(byte type, String name) {}
 
     @Override

@@ -21,7 +21,7 @@ import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
 public final class InitProducerIdHandler implements RequestHandler<InitProducerIdRequestData> {
     private static final long NO_PRODUCER_ID = -1;
     private static final short NO_PRODUCER_EPOCH = -1;
-    /** Before it, clients do not know PRODUCER_FENCED. */
+    /** Clients of older versions do not know PRODUCER_FENCED. */
     private static final short FIRST_WITH_PRODUCER_FENCED = 4;
 
     private final ProducerIdAllocator allocator;

@@ -79,7 +79,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             answer(context, request);
             return;
         }
-        // Just started: better an answer a moment later than one without brokers and topics.
+        // The broker has just started. A short delay is better than a response without brokers and topics.
         waits.await(image -> !image.brokers().isEmpty(), FIRST_UPDATE_WAIT_MS)
                 .thenRun(() -> answer(context, request))
                 .whenComplete((nothing, failure) -> {

@@ -2,9 +2,7 @@ package io.barnabas.server.handler;
 
 import io.barnabas.common.protocol.ApiMessage;
 
-/**
- * A request that is over, and where its time was spent. The phases follow one another without gaps, in nanoseconds.
- */
+/** A completed request and its timing. The phases are in nanoseconds and follow one another without gaps. */
 public interface ObservedRequest {
     /** Its header and its client. */
     RequestContext context();
@@ -21,19 +19,19 @@ public interface ObservedRequest {
     /** Size of the response without its length; 0 if none was sent, for example because the connection was closed. */
     int responseBytes();
 
-    /** From the time when the request had arrived, and those before it allowed it to begin. */
+    /** The time in the queue, from when the request had arrived and earlier requests allowed it to begin. */
     long queuedNs();
 
-    /** In its handler, and until its records were in the logs. */
+    /** The time in the handler, until the request's records were in the logs. */
     long processingNs();
 
-    /** Until it had a response, for example for replicas or for records. */
+    /** The time spent waiting for the response, for example for replicas or for records. */
     long waitingNs();
 
-    /** Until the response could leave, after those of earlier requests. */
+    /** The time that the response waited for the responses of earlier requests. */
     long responseQueuedNs();
 
-    /** Until the response was handed to the socket. */
+    /** The time until the response was handed to the socket. */
     long sendingNs();
 
     /** How long the client's next request has to wait because of a quota, milliseconds. */

@@ -41,7 +41,7 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
 
     private final GroupCoordinator coordinator;
     private final ConsumerOffsetsInStore inStore;
-    /** Monitoring tools ask for all groups at once: before it is encoded, the answer takes several times its size. */
+    /** Monitoring tools request all groups at once. Before it is encoded, such a response takes several times its size. */
     private final ExclusiveTasks manyGroups = new ExclusiveTasks();
 
     OffsetFetchHandler(GroupCoordinator coordinator, ConsumerOffsetsInStore inStore) {
@@ -126,7 +126,7 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
         ShardResponses<OffsetFetchResponseGroup> responses = new ShardResponses<>(groups.size(), answers -> {
             context.respond(new OffsetFetchResponseData().setGroups(answers));
             try {
-                // After the answer has been encoded, which happens there.
+                // The event loop encodes the response, so this task runs after the encoding.
                 context.executor().execute(manyGroups::end);
             } catch (RejectedExecutionException e) {
                 LOG.debug("The next request for many groups is not answered: this broker is shutting down");

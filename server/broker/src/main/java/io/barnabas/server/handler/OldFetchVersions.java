@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
  * KIP-110).
  */
 final class OldFetchVersions {
-    /** From here on records are sent as they are. */
+    /** From this version on, records are sent without conversion. */
     private static final short FIRST_VERSION_OF_BATCHES = 4;
 
     private static final short FIRST_VERSION_WITH_TIMESTAMPS = 2;
     private static final short FIRST_VERSION_WITH_ZSTD = 10;
-    /** Records of one response: they are in memory until the consumer has read them. */
+    /** The limit of converted records in one response. They stay in memory until the consumer has read them. */
     private static final int MAX_CONVERTED_BYTES = 256 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(OldFetchVersions.class);
@@ -49,8 +49,8 @@ final class OldFetchVersions {
     }
 
     /**
-     * The partitions in the order in which they are read. These versions have no limit for the whole response, so their
-     * consumers always ask in the same order, and the first partitions could use up ours every time.
+     * Returns the partitions in the order in which they are read, from a random start. Consumers of these versions always use the
+     * same order, so their first partitions could otherwise use up the broker's size limit every time.
      */
     static List<FetchPartition> fairOrder(short version, List<FetchPartition> wanted) {
         if (!needConversion(version) || wanted.size() < 2) {

@@ -132,7 +132,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                                         .setLogStartOffset(INVALID_OFFSET)))));
     }
 
-    /** What is wrong with the request as a whole. */
+    /** Returns the error of the request as a whole, or NONE. */
     private static Errors whyRefused(ProduceRequestData request) {
         return request.acks() < -1 || request.acks() > 1 ? Errors.INVALID_REQUIRED_ACKS : Errors.NONE;
     }
@@ -151,10 +151,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         }
     }
 
-    /** The request under way, with the way back to the client. */
+    /** A Produce request in progress, with the context for its response. */
     private static final class Operation extends ProduceOperation {
         private final RequestContext context;
-        /** Of the first batch of a transaction, -1 while there is none. */
+        /** The producer id of the first transactional batch, -1 while there is none. */
         private long transactionalProducerId = RecordBatch.NO_PRODUCER_ID;
 
         private boolean hasTransactionalRecords;
@@ -190,7 +190,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
 
-        /** The transactional id decides about the whole request, and then each topic about its records. */
+        /** Checks the permission for the transactional id, which covers the whole request, and then for each topic. */
         void refuseUnauthorized(ProduceRequestData request) {
             String transactionalId = request.transactionalId();
             if (hasTransactionalRecords && transactionalId == null) {

@@ -30,7 +30,7 @@ final class QuotaFilter {
      * @throws ApiException if it makes no sense, with Apache's message
      */
     void add(String type, byte matchType, String match) {
-        // Apache's message names this type without its second half.
+        // Apache's message calls the type "client" instead of "client-id".
         String typeInMessage =
                 switch (type) {
                     case QuotaEntity.USER, QuotaEntity.IP -> type;
@@ -62,7 +62,7 @@ final class QuotaFilter {
         return conditions.containsKey(type);
     }
 
-    /** Whether a single name of this type matches, or only the default, and whether it can have quotas at all. */
+    /** Whether the condition for this type matches one name or the default, and that entity can have quotas. */
     boolean hasName(String type) {
         return has(type)
                 && !conditions.get(type).any()

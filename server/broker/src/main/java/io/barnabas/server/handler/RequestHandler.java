@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 
 /**
- * Serves one Kafka API. Its range of versions is what ApiVersions advertises and what dispatch lets through.
+ * Serves one Kafka API. ApiVersions advertises its range of versions, and the dispatcher accepts only those.
  *
  * <p>{@link #handle} runs on a network thread and must not block. It ends, at once or later and from any thread, in
  * exactly one call of {@link RequestContext#respond}, {@link RequestContext#noResponse} or {@link RequestContext#fail}.
@@ -14,7 +14,7 @@ import io.barnabas.common.protocol.Errors;
  * @param <Q> the generated class of this API's requests
  */
 public interface RequestHandler<Q extends ApiMessage> {
-    /** Most requests are refused above this size: unlike records they become objects, several times their bytes. */
+    /** The default size limit of a request. Unlike records, its fields become objects that take several times their bytes. */
     int DEFAULT_MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 
     /** See {@link #maxRequestElements}. */
@@ -38,9 +38,9 @@ public interface RequestHandler<Q extends ApiMessage> {
     }
 
     /**
-     * Whether the connection's next request may start as soon as {@link #handle} has returned, before this one is
-     * answered. True only where a handler fixes the order of its effects before it returns. Responses leave in the
-     * order of requests all the same.
+     * Whether the connection's next request may start as soon as {@link #handle} has returned, before this one is answered.
+     * Return true only if the handler fixes the order of its effects before it returns. Responses are still sent in the order of
+     * the requests.
      */
     default boolean pipelined() {
         return false;
@@ -76,7 +76,7 @@ public interface RequestHandler<Q extends ApiMessage> {
     /**
      * Serves one request.
      *
-     * @param context who asks, and the way back
+     * @param context the client, and the methods that end the request
      */
     void handle(RequestContext context, Q request);
 
@@ -85,7 +85,7 @@ public interface RequestHandler<Q extends ApiMessage> {
      *
      * @param version the version the response is written in
      * @param message sent where the response has room for one; may be null
-     * @return null when there is no such response (Produce with acks=0): the connection is to be closed
+     * @return null when there is no such response (Produce with acks=0). The caller then closes the connection
      */
     ApiMessage errorResponse(Q request, short version, Errors error, String message);
 

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The APIs this broker serves: a table by API key, ApiVersions included, which is made here out of the others.
- * Immutable, so every network thread reads it without a lock.
+ * The table of request handlers by API key. It creates the ApiVersions handler from the others. Immutable, so network threads
+ * read it without a lock.
  */
 public final class RequestHandlers {
     private final List<RequestHandler<ApiMessage>> byId;

@@ -91,11 +91,11 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
                                                                         .setErrorCode(error.code())))))));
     }
 
-    /** Outcomes by producer and partition; leaves with the last of them. */
+    /** Collects the outcomes by producer and partition, and sends the response after the last one. */
     private static final class Answer {
         private final RequestContext context;
         private final Map<Long, Map<TopicPartition, Errors>> outcomes = new LinkedHashMap<>();
-        /** Markers under way, and one for the loop that hands them out. */
+        /** The number of unfinished markers, plus one for the loop that submits them. */
         private final AtomicInteger remaining = new AtomicInteger(1);
 
         Answer(RequestContext context) {

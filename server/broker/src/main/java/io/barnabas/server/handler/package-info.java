@@ -1,11 +1,11 @@
 /**
- * One handler per Kafka API, its versions in one line, and the list of them.
+ * One handler for each Kafka API, and the table of all handlers.
  *
- * <p>{@link io.barnabas.server.handler.RequestHandlers} is what this broker serves; ApiVersions is read off it, so that
- * nothing is advertised that is not served. A handler is called on a network thread and must not block: it answers at
- * once or keeps the {@link io.barnabas.server.handler.RequestContext} and answers later from any thread.
+ * <p>{@link io.barnabas.server.handler.RequestHandlers} lists the APIs that this broker serves. ApiVersions is derived from it,
+ * so that it advertises only those. A handler is called on a network thread and must not block: it answers at once or keeps the
+ * {@link io.barnabas.server.handler.RequestContext} and answers later from any thread.
  *
- * <p>What never enters this room: sockets, Netty, frames (they are in {@code io.barnabas.server.network}, which calls
- * us), ZooKeeper, and anything that waits.
+ * <p>This package does not use ZooKeeper and never blocks. Sockets, Netty and frames are in {@code io.barnabas.server.network},
+ * which calls the handlers.
  */
 package io.barnabas.server.handler;

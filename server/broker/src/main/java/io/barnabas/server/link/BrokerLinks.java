@@ -8,7 +8,7 @@ public interface BrokerLinks {
     /**
      * A link that is not connected yet.
      *
-     * @param brokerId who should answer there
+     * @param brokerId the broker that is expected at this address
      * @param endPoint the broker's listener for brokers
      * @param clientId how this broker names itself in the requests' headers, e.g. {@code broker-1-fetcher-0}
      */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * An immutable map whose changed copies share what did not change: a change copies one of 256 small maps, so that a
- * cluster of thousands of topics can take thousands of updates one by one.
+ * An immutable map whose copies share their unchanged parts. A change copies only one of 256 small maps, so that single updates
+ * stay cheap in a cluster with thousands of topics.
  */
 final class PersistentMap<K, V> {
     private static final int SHARDS = 256;

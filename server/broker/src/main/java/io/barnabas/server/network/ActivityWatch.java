@@ -39,7 +39,7 @@ final class ActivityWatch {
     }
 
     /**
-     * Whether the request that is arriving has stopped to arrive.
+     * Whether an incomplete request has stopped making progress.
      *
      * @param bytes how much of it is there, or -1 when none holds memory
      */

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Connects to a broker: tries its addresses one after the other until one accepts, then sets up TLS and logs in. Refused is
- * only who refuses at every address.
+ * Connects to a broker. It tries the addresses in order until one accepts, then sets up TLS and logs in. The attempt counts as
+ * refused only if every address refuses.
  */
 final class ConnectAttempt {
     /** For one request of a login. */
     private static final long LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-    /** The part of a login's lifetime after which the next one begins, at least and at most. */
+    /** The lower and upper bound of the fraction of a login's lifetime after which the link logs in again. */
     private static final double MIN_REPETITION = 0.85;
 
     private static final double MAX_REPETITION = 0.95;

@@ -195,7 +195,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
     }
 
-    /** The scheduled flush: everything that was answered in this round of the event loop leaves together. */
+    /** The scheduled flush. It sends all responses of this iteration of the event loop together. */
     @Override
     public void run() {
         flushScheduled = false;
@@ -262,7 +262,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return clientInformation;
     }
 
-    /** The time since the last received bytes; 0 if the client is not to send any. */
+    /** The time since the last received bytes; 0 while the connection is muted. */
     long silenceNs(long nowNs) {
         return mute == null ? nowNs - lastReadNs : 0;
     }
@@ -411,7 +411,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return ConnectionId.of((InetSocketAddress) channel.localAddress(), remoteAddress(), index);
     }
 
-    /** Begins requests that something else than their arrival has held back. */
+    /** Begins requests that have already arrived and were held back. */
     private void resumeRequests() {
         timer.onReady(services.time().nanoseconds());
         beginRequests();
@@ -535,7 +535,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return true;
     }
 
-    /** Null when written; else why the response cannot be: nothing of it has been. */
+    /** Writes the response. Returns null on success. Otherwise returns the failure, and nothing has been written. */
     private RuntimeException encode(InFlightRequest request) {
         try {
             int bytes = services.encoder()

@@ -28,7 +28,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
                     .setRecvByteBufAllocator(connection.receiveAllocator().ofRecords(channel.alloc()));
         } else {
             if (PlatformDependent.isWindows()) {
-                // There the JDK maps the part of the file that it sends. A mapped file cannot be truncated.
+                // On Windows the JDK maps the part of the file that it sends. A mapped file cannot be truncated.
                 channel.pipeline().addLast("files", new FileChunker());
             }
             // The socket's bytes are the frames' bytes.

@@ -30,12 +30,12 @@ final class ConnectionMemory implements FrameMemory {
         ofArrivingFrame.release(bytes);
     }
 
-    /** Where the frame that is arriving, or arrived last, has its memory from. */
+    /** The lease that holds the memory of the current or last frame. */
     MemoryLease ofArrivingFrame() {
         return ofArrivingFrame;
     }
 
-    /** Where small requests that are not answered are counted. */
+    /** The lease that counts small unanswered requests. */
     MemoryLease usual() {
         return usual;
     }
@@ -50,7 +50,7 @@ final class ConnectionMemory implements FrameMemory {
         return (ofArrivingFrame == large ? pools.large() : pools.usual()).hasWaiting();
     }
 
-    /** The connection is closed: nothing is waited for any more. */
+    /** Cancels any wait for memory when the connection is closed. */
     void close() {
         usual.close();
         large.close();

@@ -85,7 +85,7 @@ final class ConnectionQuotas {
         toRun.forEach(Runnable::run);
     }
 
-    /** True when this listener may have no more connections; {@code whenRoom} is then run once, when one goes. */
+    /** Whether this listener has reached a connection limit. If so, {@code whenRoom} runs once when a connection closes. */
     synchronized boolean isFull(String listener, Runnable whenRoom) {
         boolean full =
                 perListener.getOrDefault(listener, 0) >= limits.of(listener).maxConnections()
@@ -96,7 +96,7 @@ final class ConnectionQuotas {
         return full;
     }
 
-    /** Whether another broker has taken a place that a client has to give. */
+    /** Whether connections of other brokers have exceeded max.connections, so that a client's connection must be closed. */
     synchronized boolean isExceeded() {
         return total > limits.maxConnections();
     }

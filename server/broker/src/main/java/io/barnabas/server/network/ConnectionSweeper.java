@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The connections of one event loop, and one timer for all of them: closes those that are idle for too long, and those
- * that keep memory others wait for. Used on that event loop alone.
+ * Checks the connections of one event loop with a single timer. It closes those that are idle for too long, and those that hold
+ * memory which others wait for. Used only on that event loop.
  */
 final class ConnectionSweeper implements Runnable {
     /** How often a broker looks at its connections. */
@@ -29,7 +29,7 @@ final class ConnectionSweeper implements Runnable {
         this.muted = new MutedConnections(time);
     }
 
-    /** Those whose clients have exceeded a quota. */
+    /** The connections whose clients have exceeded a quota. */
     MutedConnections muted() {
         return muted;
     }

@@ -18,7 +18,7 @@ final class ConnectionTimer {
     private final Time time;
     /** The time of the last step on the event loop. */
     private long nowNs;
-    /** Since when the next request could begin, apart from the ones that are handled before it. */
+    /** The time from which the next request could begin, ignoring the requests that are handled before it. */
     private long readyNs;
     /** The requests whose responses are written and not flushed. */
     private TimedRequest firstWritten;
@@ -31,7 +31,7 @@ final class ConnectionTimer {
         this.time = time;
     }
 
-    /** Requests can begin, because bytes have arrived or because what has prevented it is over. */
+    /** Called when requests can begin, because bytes have arrived or the connection is no longer held back. */
     void onReady(long atNs) {
         nowNs = atNs;
         readyNs = atNs;

@@ -44,7 +44,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private static final AtomicReferenceFieldUpdater<InFlightRequest, ByteBuf> FRAME =
             AtomicReferenceFieldUpdater.newUpdater(InFlightRequest.class, ByteBuf.class, "frame");
 
-    /** The request after this one; of {@link ResponseOrderer}. */
+    /** The next request of the connection. {@link ResponseOrderer} owns this field. */
     InFlightRequest next;
 
     private final Connection connection;
@@ -100,7 +100,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return response;
     }
 
-    /** The version the response is written in: an ApiVersions request from the future is answered in version 0. */
+    /** The version of the response. An ApiVersions request of an unknown version is answered in version 0. */
     short responseVersion() {
         short version = header.apiVersion();
         return version >= handler.minVersion() && version <= handler.maxVersion() ? version : 0;
@@ -114,7 +114,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return connection;
     }
 
-    /** Why to close the connection instead of a response, or null. */
+    /** The reason to close the connection instead of responding, or null. */
     String closeReason() {
         return closeReason;
     }
@@ -132,7 +132,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** Whether the connection's next request has to wait, and not only for this one. */
+    /** Whether a quota will delay the connection's next request. */
     boolean isDelaying() {
         return usage != null && usage.isDelayed();
     }
@@ -170,7 +170,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             usual.add(bytes);
             reserved(bytes, usual);
             if (frame == null) {
-                // Released on another thread in the meantime, before it could see the reservation.
+                // Another thread has released the frame meanwhile, and may not have seen the reservation.
                 releaseReserved();
             }
         }
@@ -183,7 +183,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         reservedBytes = bytes;
     }
 
-    /** On the connection's thread: the end has arrived there. */
+    /** Completes the ended request on the connection's thread. */
     void complete() {
         completed = true;
         releaseRequest();

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * responses are decoded completely.
  */
 final class LinkConnection extends ChannelInboundHandlerAdapter {
-    /** The largest answer taken, bytes. Its buffer grows with what arrives, or to what has arrived at once before. */
+    /** The maximum size of a response in bytes. Its buffer grows as bytes arrive, or to the size of an earlier response. */
     static final int MAX_RESPONSE_BYTES = 1 << 30;
     /** The connection trusts an announced length up to this limit after it has received a response of that length. */
     private static final int MAX_BELIEVED_BYTES = 32 << 20;
@@ -68,7 +68,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         channel.config().setRecvByteBufAllocator(receiveAllocator);
     }
 
-    /** Whether both ends are this end: a free port of this machine may be given to the connection itself. */
+    /** Whether the socket has connected to itself. This can happen when the target is an unused port of this machine. */
     boolean isToItself() {
         return channel.localAddress() != null && channel.localAddress().equals(channel.remoteAddress());
     }
@@ -158,7 +158,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         return all;
     }
 
-    /** Ends the connection. Gives what is not answered. */
+    /** Closes the connection and returns the unanswered requests. */
     List<PendingRequest> end() {
         List<PendingRequest> unanswered = unanswered();
         inFlight.clear();

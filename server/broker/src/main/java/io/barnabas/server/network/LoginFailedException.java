@@ -1,6 +1,6 @@
 package io.barnabas.server.network;
 
-/** A client that is not logged in sent something else than a login. Its connection is closed. */
+/** Thrown when a client that is not logged in sends a request that needs a login. Its connection is closed. */
 final class LoginFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

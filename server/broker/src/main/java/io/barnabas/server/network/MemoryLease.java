@@ -29,7 +29,7 @@ final class MemoryLease {
     boolean reserve(int bytes) {
         long granted = grantedBytes;
         if (granted > 0) {
-            // Granted while waiting for exactly this; counted in held since then.
+            // These bytes were granted during the wait, and are already counted as held.
             grantedBytes = 0;
             return true;
         }
@@ -58,7 +58,7 @@ final class MemoryLease {
         return held.get();
     }
 
-    /** The connection is closed: nothing is waited for any more. */
+    /** Cancels any wait for memory when the connection is closed. */
     void close() {
         memory.cancel(this);
         long granted = grantedBytes;

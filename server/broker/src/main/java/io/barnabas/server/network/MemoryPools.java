@@ -17,7 +17,7 @@ record MemoryPools(RequestMemory usual, RequestMemory large) {
         return new MemoryPools(new RequestMemory(bytes / POOLS, time), new RequestMemory(bytes / POOLS, time));
     }
 
-    /** Whether more is held than should be. */
+    /** Whether one of the pools has exceeded its capacity. */
     boolean isExceeded() {
         return usual.isExceeded() || large.isExceeded();
     }

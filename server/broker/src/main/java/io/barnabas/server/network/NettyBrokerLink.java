@@ -170,7 +170,7 @@ final class NettyBrokerLink implements BrokerLink {
     /** On the event loop: the connection is not of use any more. */
     void onBroken(LinkConnection broken, Cause why, String reason) {
         if (broken != connection) {
-            // It was not in use yet, or not any more: only a login can be waiting.
+            // This is not the active connection, so only a login can be waiting on it.
             broken.end().forEach(request -> {
                 onAnswered();
                 request.fail(failure(why, reason));
@@ -190,7 +190,7 @@ final class NettyBrokerLink implements BrokerLink {
         onBroken(refused, Cause.MALFORMED, reason);
     }
 
-    /** A request was sent that is not one of {@link #send}. */
+    /** Counts a request that was sent without {@link #send}. */
     void onSent() {
         outstanding.incrementAndGet();
     }
@@ -200,7 +200,7 @@ final class NettyBrokerLink implements BrokerLink {
         outstanding.decrementAndGet();
     }
 
-    /** Makes sure that the alarm rings at this deadline. One alarm serves all requests. */
+    /** Makes sure that the timer fires by this deadline. One timer serves all requests. */
     private void watch(long deadlineNs) {
         if (alarm != null) {
             if (alarmNs - deadlineNs <= 0) {

@@ -5,8 +5,8 @@ import io.netty.channel.FileRegion;
 import io.netty.channel.MessageSizeEstimator;
 
 /**
- * Counts what waits to be sent with the parts of files in it (Netty leaves them out, as they take no memory), so that a
- * client that does not read what it fetched is not served its next request.
+ * Estimates the size of unsent messages, including file regions. Netty ignores those because they take no memory. Counting them
+ * holds back the next request of a client that does not read its fetched records.
  */
 final class OutboundSize implements MessageSizeEstimator {
     static final OutboundSize INSTANCE = new OutboundSize();

@@ -20,9 +20,9 @@ import java.net.InetAddress;
 /**
  * Reads a frame in place and calls the handler of its API, on the network thread. Stateless; shared by all connections.
  *
- * <p>As Apache Kafka does, a request that cannot be read, or whose API or version is not served, ends its connection:
- * its sender could not make sense of an answer either. The one exception is ApiVersions, by which clients find out what
- * is served: an unknown version of it is answered in version 0 with UNSUPPORTED_VERSION (KIP-511).
+ * <p>As in Apache Kafka, a request that cannot be parsed, or whose API or version is not served, closes its connection. Its
+ * sender could not parse a response either. The exception is ApiVersions, which clients use to find the served versions. An
+ * unknown version of it is answered in version 0 with UNSUPPORTED_VERSION (KIP-511).
  */
 final class RequestDispatcher {
     private static final int FIXED_HEADER_BYTES = 8;
@@ -55,10 +55,10 @@ final class RequestDispatcher {
     }
 
     /**
-     * Reads a request and has it handled.
+     * Parses a request and calls its handler.
      *
      * @param frame the request's bytes; this method or the request owns the reference from now on
-     * @param reservedBytes what of the shared memory is reserved for them; goes with the reference
+     * @param reservedBytes the shared memory reserved for the frame; released together with it
      * @throws InvalidRequestException or a SchemaException when the bytes are not a request that is served
      */
     void dispatch(Connection connection, ByteBuf frame, int reservedBytes) {
@@ -127,7 +127,7 @@ final class RequestDispatcher {
     private record UnreadRequest(ApiKeys apiKey, KafkaPrincipal principal, InetAddress clientAddress)
             implements AuthorizableRequest {}
 
-    /** ApiVersions in a version from the future: only the first three numbers can be relied on. */
+    /** Handles ApiVersions of an unknown version. Only API key, version and correlation id can be read from its header. */
     private static InFlightRequest unsupportedApiVersions(
             Connection connection, RequestHandler<ApiMessage> handler, ByteBuf frame) {
         short version = frame.getShort(frame.readerIndex() + VERSION_INDEX);

@@ -77,7 +77,7 @@ final class RequestMemory {
         return waiting > 0;
     }
 
-    /** Whether more is held than should be. */
+    /** Whether the used memory exceeds the capacity. */
     boolean isExceeded() {
         return used.get() > capacity;
     }
@@ -114,7 +114,7 @@ final class RequestMemory {
         }
     }
 
-    /** Takes bytes back and grants them to those who wait. */
+    /** Releases bytes and grants them to waiting leases. */
     void release(MemoryLease lease, long bytes) {
         used.addAndGet(-bytes);
         if (waiting > 0 || overdraft != null) {

@@ -120,7 +120,7 @@ public final class SocketServer implements AutoCloseable {
     }
 
     /**
-     * Other limits on connections, from now on; {@code connections.max.idle.ms} stays as it is.
+     * Changes the limits on connections, except {@code connections.max.idle.ms}.
      *
      * @throws IllegalArgumentException if a host of the overrides is unknown; nothing changes then
      */
@@ -178,7 +178,7 @@ public final class SocketServer implements AutoCloseable {
     public void close() {
         LOG.info("{} Shutting down socket server", logPrefix);
         listeners.close();
-        // Not left to the event loops: they drop what closing a connection still has to do when they end.
+        // Close the connections first, because an event loop that shuts down drops the remaining steps of a close.
         services.sweepers()
                 .forEach((loop, sweeper) -> loop.submit(sweeper::closeAll).awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS));
         acceptors.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -189,7 +189,7 @@ public final class SocketServer implements AutoCloseable {
         LOG.info("{} Shutdown completed", logPrefix);
     }
 
-    /** What the listeners and network threads count. */
+    /** The metrics of the listeners and network threads. */
     public NetworkMetrics metrics() {
         return services.metrics();
     }
@@ -240,7 +240,7 @@ public final class SocketServer implements AutoCloseable {
         return bootstrap;
     }
 
-    /** On one network thread after the other, until one has a client. */
+    /** Asks one network thread after the other until one closes a client's connection. */
     private void closeIdleClient(int asked) {
         if (asked < config.numNetworkThreads()) {
             EventLoop thread = networkThreads.next();

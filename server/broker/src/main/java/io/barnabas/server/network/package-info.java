@@ -1,23 +1,22 @@
 /**
- * The broker's sockets: listeners, frames, the order of responses, and the bounds on what peers can make us hold.
+ * The broker's sockets: listeners, frames, the order of responses, and the limits on the memory that peers can use.
  *
  * <p>The path of a request: {@code SocketServer} accepts connections. A {@code Connection} splits the bytes into
  * frames, and {@code RequestDispatcher} parses each one and calls its handler on the same thread. The response goes to
  * {@code InFlightRequest}, waits in {@code ResponseOrderer} for earlier responses, and is written by {@code
  * ResponseEncoder}, with sendfile for log files.
  *
- * <p>What a peer can make the broker hold, however it behaves:
+ * <p>A peer can make the broker hold at most:
  * <ul>
- *   <li>nothing at all while it is silent between requests, but its channel (a few KiB);
+ * <li>its channel (a few KiB) while it is idle between requests;
  *   <li>64 KiB of an incomplete request, or 16 KiB of a larger one; beyond that, shares of the common {@link
  *       io.barnabas.server.network.MemoryPools}, which idle connections lose;
  *   <li>{@code Connection#MAX_IN_FLIGHT} unanswered requests, and no further request while it
  *       does not read its responses, files included.
  * </ul>
  *
- * <p>The other direction: {@code NettyBrokerLinks} are this broker's connections to others, for {@code server.link}.
+ * <p>{@code NettyBrokerLinks} provides this broker's outgoing connections for {@code server.link}.
  *
- * <p>What never enters this room: what an API means ({@code server.handler}), and anything that blocks a network
- * thread.
+ * <p>The APIs are implemented in {@code server.handler}. No code here may block a network thread.
  */
 package io.barnabas.server.network;

@@ -1,9 +1,9 @@
 package io.barnabas.server.quota;
 
 /**
- * The answer of a quota to a client that wants to use something.
+ * The decision of a quota on a client's request to use a resource.
  *
- * @param granted whether it may; it is counted then
+ * @param granted whether the use is allowed and was counted
  * @param delayMs how long the client's connection has to wait before its next request, milliseconds
  */
 public record Admission(boolean granted, int delayMs) {

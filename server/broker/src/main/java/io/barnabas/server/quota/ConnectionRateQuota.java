@@ -74,8 +74,8 @@ public final class ConnectionRateQuota {
         long nowMs = clockMs.getAsLong();
         SlidingRate usage = usages.of(address, nowMs);
         if (usage == null) {
-            // More addresses than one host has. A limit for each of them cannot help; max.connection.creation.rate
-            // does.
+            // Too many addresses are tracked.
+            // Limits per address cannot help then, but max.connection.creation.rate does.
             return 0;
         }
         synchronized (usage) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** Shows what clients use of their quotas, under Apache Kafka's names, while a quota applies to them. One thread uses it. */
 public final class QuotaMetrics {
-    /** For each quota. Clients choose their ids, and each is an MBean. */
+    /** The maximum number of clients shown for each quota. Clients choose their ids, and each id needs an MBean. */
     static final int MAX_CLIENTS = 1_000;
 
     private static final String DOMAIN = "kafka.server";

@@ -126,7 +126,7 @@ public final class RateQuota implements MeasuredQuota {
         return usages.size();
     }
 
-    /** Client ids that are too many are counted together, for each user: another user must not suffer from them. */
+    /** Excess client ids are counted together for each user, so that they do not throttle other users. */
     private SlidingRate usageOf(Client client, long nowMs) {
         SlidingRate usage = usages.of(client, nowMs);
         return usage == null ? usages.create(new Client(client.user(), null)) : usage;

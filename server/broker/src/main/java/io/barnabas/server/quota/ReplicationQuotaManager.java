@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * A limit on copying, and the partitions it is for (KIP-73). Safe for any number of threads; nothing blocks for longer
- * than it takes to add up a few windows.
+ * A rate limit on replication, and the partitions it applies to (KIP-73). Thread-safe. A call blocks at most for the time it
+ * takes to add up a few windows.
  */
 public final class ReplicationQuotaManager {
     /** No limit. */
@@ -30,7 +30,7 @@ public final class ReplicationQuotaManager {
         this.rate = new SlidingRate(windows, windowMs, SlidingRate.Span.SINCE_FIRST_RECORD);
     }
 
-    /** Another limit, from now on; what was recorded still counts. */
+    /** Changes the limit. The bytes recorded so far still count. */
     public void updateQuota(long newBytesPerSecond) {
         bytesPerSecond = newBytesPerSecond;
     }
@@ -41,7 +41,7 @@ public final class ReplicationQuotaManager {
     }
 
     /**
-     * Which partitions of a topic the limit is for.
+     * Sets the partitions of a topic to which the limit applies.
      *
      * @param partitions null for all of them, empty for none
      */
@@ -68,7 +68,7 @@ public final class ReplicationQuotaManager {
                 && (partitions == ThrottledReplicas.ALL || partitions.contains(partition.partition()));
     }
 
-    /** Whether more was copied of late than the limit allows. */
+    /** Whether the recent replication rate exceeds the limit. */
     public boolean isQuotaExceeded() {
         long limit = bytesPerSecond;
         if (limit == UNLIMITED) {
@@ -79,7 +79,7 @@ public final class ReplicationQuotaManager {
         }
     }
 
-    /** So many bytes of throttled partitions were copied. */
+    /** Counts bytes that were copied for throttled partitions. */
     public void record(long bytes) {
         synchronized (rate) {
             rate.record(bytes, clockMs.getAsLong());

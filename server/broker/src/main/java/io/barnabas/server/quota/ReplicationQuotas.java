@@ -39,15 +39,15 @@ public final class ReplicationQuotas {
                 new ReplicationQuotaManager(windows.alterLogDirsWindows(), windows.alterLogDirsWindowMs(), clockMs);
     }
 
-    /** A topic's overrides are these. Any thread. */
+    /** Applies a topic's current overrides. Thread-safe. */
     public void onTopicConfig(String topic, Map<String, String> overrides) {
         leader.markThrottled(topic, ThrottledReplicas.partitionsAt(brokerId, overrides.get(LEADER_REPLICAS)));
         follower.markThrottled(topic, ThrottledReplicas.partitionsAt(brokerId, overrides.get(FOLLOWER_REPLICAS)));
     }
 
     /**
-     * This broker's overrides, and those of all brokers where it has none itself, are these. Only what is set while
-     * brokers run counts, not server.properties: as with Apache Kafka.
+     * Applies this broker's overrides, with those of all brokers as defaults. As in Apache Kafka, only dynamic settings count,
+     * not server.properties.
      */
     public void onBrokerConfig(Map<String, String> ofAll, Map<String, String> ofBroker) {
         leader.updateQuota(rate(LEADER_RATE, ofAll, ofBroker));
@@ -60,17 +60,17 @@ public final class ReplicationQuotas {
         return value == null ? ReplicationQuotaManager.UNLIMITED : Long.parseLong(value.trim());
     }
 
-    /** On what followers are given. */
+    /** The quota on records sent to followers. */
     public ReplicationQuotaManager leader() {
         return leader;
     }
 
-    /** On what is fetched from leaders. */
+    /** The quota on records fetched from leaders. */
     public ReplicationQuotaManager follower() {
         return follower;
     }
 
-    /** On what is copied from one folder to another. */
+    /** The quota on records copied between log directories. */
     public ReplicationQuotaManager alterLogDirs() {
         return alterLogDirs;
     }

@@ -20,7 +20,7 @@ public final class StoredClientQuotas implements ConfigChangeListener {
     /** The entities that have or had limits. Used on the executor alone. */
     private final Set<ConfigEntity> known = new HashSet<>();
 
-    /** The entities whose change was announced during the read: what it finds may be older. On the executor alone. */
+    /** The entities that changed during the read, whose result may be outdated. Used only on the executor. */
     private final Set<ConfigEntity> changed = new HashSet<>();
 
     /** @param executor runs one task at a time, in order; a task may look up a host name */

@@ -3,7 +3,10 @@ package io.barnabas.server.quota;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Reads {@code leader.replication.throttled.replicas} and its twin of followers: {@code *}, or {@code 0:1,0:2,...}. */
+/**
+ * Parses {@code leader.replication.throttled.replicas} and {@code follower.replication.throttled.replicas}: {@code *}, or
+ * {@code 0:1,0:2,...}.
+ */
 final class ThrottledReplicas {
     /** Represents all partitions. Compared by identity. */
     static final Set<Integer> ALL = Set.of(-1);

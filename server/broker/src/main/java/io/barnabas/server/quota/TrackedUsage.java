@@ -61,7 +61,7 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
     private void maybeForgetIdle(long nowMs) {
         long last = lastCheckMs.get();
         if (nowMs - last >= checkIntervalMs && lastCheckMs.compareAndSet(last, nowMs)) {
-            // A record at this very moment can be lost with its usage. It would be the first one after a long pause.
+            // An amount that is recorded concurrently can be lost. It would be the first one after a long pause.
             usages.values().removeIf(usage -> {
                 synchronized (usage) {
                     return usage.isIdle(nowMs);

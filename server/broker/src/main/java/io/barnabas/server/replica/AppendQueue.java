@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * appended alone.
  */
 final class AppendQueue implements Runnable {
-    /** Appends that may wait; the memory of their requests is bounded apart. */
+    /** The maximum number of waiting appends. The memory of their requests has a separate limit. */
     private static final int MAX_WAITING = PartitionOwner.MAX_WAITING_EVENTS;
 
     private static final int MAX_GROUP_BYTES = 1024 * 1024;
@@ -37,7 +37,7 @@ final class AppendQueue implements Runnable {
         if (size.get() >= MAX_WAITING) {
             return false;
         }
-        // Into the queue before it is counted: what is counted can be taken.
+        // Add the append before counting it, so that every counted append is in the queue.
         waiting.add(append);
         if (size.getAndIncrement() == 0) {
             try {

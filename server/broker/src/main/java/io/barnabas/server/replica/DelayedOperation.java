@@ -80,7 +80,7 @@ abstract class DelayedOperation implements WaitList.Waiter {
     /** Whether the client has disconnected. */
     abstract boolean isAbandoned();
 
-    /** Answers the request: with what there is, be it enough or not. On the event loop. */
+    /** Sends the response with the available result, even if it is incomplete. Runs on the event loop. */
     abstract void onComplete();
 
     private void arm() {

@@ -18,7 +18,7 @@ public record FetchContext(Kind kind, Errors error, FetchSession session, List<F
         SESSIONLESS,
         /** Names all partitions and would have a session from now on. */
         FULL,
-        /** Names what changed; only partitions with news are answered. */
+        /** Names only changed partitions. The response contains only partitions with changes. */
         INCREMENTAL,
         /** Refused as a whole. */
         ERROR

@@ -86,7 +86,7 @@ public abstract class FetchOperation {
         return bytes >= params.minBytes();
     }
 
-    /** A fetch waiting for bytes. Of each partition it remembers what was there, so that news cost one partition. */
+    /** A fetch that waits for bytes. It remembers the available bytes of each partition, so a change rechecks only that one. */
     private class DelayedFetch extends DelayedOperation {
         private final ReplicaReader reader;
         private final int[] bytes;
@@ -143,7 +143,7 @@ public abstract class FetchOperation {
             super(reader, reads, counter);
             this.awaitedFollowers = awaitedFollowers;
             this.isShort = awaitedFollowers.isAwaited(params.replicaId())
-                    // Every requested partition is about to come to this broker, and no event would end the wait then.
+                    // The follower has no partition here yet, so no event would end its wait.
                     || awaitedFollowers.fetchesOf(params.replicaId()) == null;
         }
 

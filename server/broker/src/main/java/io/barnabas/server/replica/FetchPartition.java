@@ -105,12 +105,12 @@ public final class FetchPartition implements ReadPosition {
         }
     }
 
-    /** The answer held an error: the next one without an error is news. */
+    /** Called after an error in a response, so that the next response contains the partition again. */
     public void onError() {
         toldHighWatermark = -1;
     }
 
-    /** The partition is not here. Whether that has been so for a moment only. */
+    /** Called when the partition is not hosted here. Returns whether it has been missing only briefly. */
     boolean isExpectedSoon(long nowNs) {
         if (missingSinceNs == 0) {
             missingSinceNs = nowNs;

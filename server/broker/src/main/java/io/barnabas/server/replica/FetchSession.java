@@ -29,7 +29,7 @@ public final class FetchSession {
     private List<FetchPartition> order;
     private long lastUsedMs;
     private int epoch = nextEpoch(INITIAL_EPOCH);
-    /** Of the map, for readers without the lock. */
+    /** The size of the map, for readers without the lock. */
     private volatile int size;
 
     FetchSession(int id, boolean privileged, boolean usesTopicIds, long nowMs, List<FetchPartition> wanted) {
@@ -51,7 +51,7 @@ public final class FetchSession {
         return id;
     }
 
-    /** A follower's session: consumers cannot push it out. */
+    /** Whether this is a follower's session, which consumers cannot evict. */
     boolean isPrivileged() {
         return privileged;
     }
@@ -111,7 +111,7 @@ public final class FetchSession {
         }
     }
 
-    /** The partitions in the order in which they are to be read. */
+    /** The partitions in reading order. */
     synchronized List<FetchPartition> wanted() {
         if (order == null) {
             order = List.copyOf(partitions.values());

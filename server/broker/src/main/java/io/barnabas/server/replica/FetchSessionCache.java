@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 
 /**
- * The fetch sessions of this broker, at most as many as max.incremental.fetch.session.cache.slots. When all slots are
- * taken a newcomer may push out, in this order: the session unused for longest, if for more than two minutes; a
- * consumer's, if the newcomer is a follower; one that is two minutes old and has fewer partitions. Else it gets none, and
- * works without.
+ * The fetch sessions of this broker, at most max.incremental.fetch.session.cache.slots. When all slots are taken, a new session
+ * evicts the least recently used one if that has been idle for more than two minutes. Otherwise a follower's session evicts a
+ * consumer's. Otherwise it evicts one of its own kind that is two minutes old and has fewer partitions. If there is none, the
+ * fetcher continues without a session.
  */
 public final class FetchSessionCache {
-    /** A session younger, or used less long ago, is not pushed out by its like. */
+    /** The minimum age or idle time of a session before a session of the same kind can evict it. */
     static final long MIN_EVICTION_MS = 120_000;
 
     private final int slots;
@@ -43,7 +43,7 @@ public final class FetchSessionCache {
         return sessions.size();
     }
 
-    /** How many sessions were pushed out so far. */
+    /** The number of evicted sessions. */
     public long evictions() {
         return evictions.count();
     }

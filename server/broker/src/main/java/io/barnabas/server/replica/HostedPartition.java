@@ -11,7 +11,7 @@ import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.util.List;
 
-/** A partition this broker has a replica of, with its owner, the requests that wait for it and who else keeps state. */
+/** A partition that this broker hosts, with its owner, its waiting requests and its listener. */
 final class HostedPartition implements OwnedPartition {
     private final Partition partition;
     private final PartitionListener listener;
@@ -29,7 +29,7 @@ final class HostedPartition implements OwnedPartition {
     private volatile List<Integer> addedReplicas;
 
     /**
-     * @param owner runs what is done with it
+     * @param owner runs the partition's events
      * @param traffic counts its records, with those of the topic's other partitions
      * @param listener notified of roles and high watermarks; may be null
      */
@@ -64,7 +64,7 @@ final class HostedPartition implements OwnedPartition {
         return isolation == FetchIsolation.LOG_END ? logEndWaits : visibleWaits;
     }
 
-    /** What producers send. */
+    /** The queue of the producers' appends. */
     AppendQueue appends() {
         return appends;
     }
@@ -94,7 +94,7 @@ final class HostedPartition implements OwnedPartition {
         return topicId;
     }
 
-    /** Whether that id can be the topic's; an unknown one always can. */
+    /** Whether this id matches the topic's. An unknown id on either side matches. */
     boolean mayBe(Uuid id) {
         return topicId.equals(id) || id.equals(Uuid.ZERO_UUID) || topicId.equals(Uuid.ZERO_UUID);
     }

@@ -127,7 +127,7 @@ final class LeaderAndIsrApplier {
         try {
             logs.prepare(newTopics);
         } catch (ApiException e) {
-            // Better with the settings last seen than not at all: changes follow when the store answers again.
+            // Continue with the last known settings. Changes are applied when the store answers again.
             LOG.warn(
                     "[Broker id={}] Could not read topic settings. New logs use the last known settings: {}",
                     brokerId,
@@ -142,7 +142,7 @@ final class LeaderAndIsrApplier {
         return version >= FIRST_VERSION_BY_TOPIC_ID ? answer : answer.setTopicName(state.topicName());
     }
 
-    /** The partition's log is loaded, or never will be: the role that waited for it begins. */
+    /** Applies the waiting role after the partition's log has loaded or failed to load. */
     Errors onLogSettled(TopicPartition tp) {
         WaitingRoles.Role role = waiting.take(tp);
         return role == null ? Errors.NONE : apply(role.controller(), role.topicId(), role.state());

@@ -61,7 +61,7 @@ final class LogDirMoves {
         scheduler = newScheduler;
     }
 
-    /** Runs something that touches the disk where moves are made; at once while there is no such place yet. */
+    /** Runs a task that accesses the disk on the scheduler of the moves, or on the caller's thread before the start. */
     void execute(Runnable task) {
         ScheduledExecutorService started = scheduler;
         if (started == null) {

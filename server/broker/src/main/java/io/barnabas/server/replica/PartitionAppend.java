@@ -15,7 +15,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One partition's part of a Produce request, and how it went. */
+/** One partition's part of a Produce request, and its result. */
 public final class PartitionAppend {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionAppend.class);
 
@@ -50,7 +50,7 @@ public final class PartitionAppend {
         return error;
     }
 
-    /** What refused the records; null when nothing did, or when the error needs no words. */
+    /** The reason why the records were refused. Null if they were not, or if the error has no message. */
     public ApiException failure() {
         return failure;
     }
@@ -75,7 +75,7 @@ public final class PartitionAppend {
         records = null;
     }
 
-    /** Sets what is to be appended. Before {@link #start}. */
+    /** Sets the records to append. Call before {@link #start}. */
     void replaceRecords(MemoryRecords batch) {
         records = batch;
     }
@@ -242,7 +242,7 @@ public final class PartitionAppend {
         return hosted;
     }
 
-    /** Whether the acknowledgement is settled, one way or the other; settles it if it can be. */
+    /** Checks the acknowledgement. Returns whether the append has a final result, either success or an error. */
     boolean isAcknowledged() {
         if (error != Errors.NONE || info == null) {
             return true;

@@ -16,7 +16,7 @@ public interface PartitionListener {
     /** This broker does not lead (any more): it follows, the replica was stopped or its log directory failed. */
     void onResigned(OwnedPartition partition);
 
-    /** The high watermark, or what decides on acknowledgements, may have moved. */
+    /** Called when the high watermark, the in-sync set or the leadership may have changed. */
     void onHighWatermark(OwnedPartition partition);
 
     /**

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The logs of this broker, as {@link ReplicaManager} needs them. Methods may touch the disk. */
+/** Gives {@link ReplicaManager} access to the logs of this broker. Methods may access the disk. */
 public interface PartitionLogs {
     /**
      * A log directory.
@@ -42,7 +42,7 @@ public interface PartitionLogs {
         }
     }
 
-    /** Fetches, ahead and all at once, what will be needed to create logs of these topics. May wait a short time. */
+    /** Reads in advance the settings that are needed to create logs of these topics. May block briefly. */
     void prepare(Set<String> topics);
 
     /**
@@ -60,7 +60,7 @@ public interface PartitionLogs {
         return false;
     }
 
-    /** This one's log is waited for: to be recovered before others. */
+    /** Asks to recover this partition's log before others. */
     default void want(TopicPartition topicPartition) {}
 
     /**
@@ -72,7 +72,7 @@ public interface PartitionLogs {
     /** Sets the listener for free disk space after logs could not be created. It is called on any thread. Call once. */
     default void setRoomListener(Runnable listener) {}
 
-    /** Renames the log away at once, frees the disk later; nothing happens when there is none. */
+    /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
     /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */

@@ -11,15 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a partition's events one at a time, in the order of their arrival: on the calling thread when the partition is
- * idle, else on the thread that is at work on it already. No thread waits for another, and an uncontended event costs
- * two atomic operations and no object.
+ * Runs a partition's events one at a time, in the order of their arrival. If the partition is idle, the calling thread runs the
+ * event. Otherwise the thread that is already running its events does. No thread waits for another. An uncontended event costs
+ * two atomic operations and no allocation.
  *
  * <p>A thread runs the events of others for a few milliseconds at most. Then an executor continues, and the thread
  * returns to its own work: a network thread has connections that wait for it.
  */
 public final class PartitionOwner {
-    /** Events that may wait behind the one at work; each holds at most one request, whose memory is bounded apart. */
+    /** The maximum number of waiting events. Each holds at most one request, whose memory has a separate limit. */
     public static final int MAX_WAITING_EVENTS = 10_000;
 
     /** How long a thread runs waiting events before the executor continues. A lower limit costs throughput. */
@@ -106,9 +106,9 @@ public final class PartitionOwner {
     }
 
     /**
-     * Runs the event, or, when others still wait, the first of these in its place. An event that is in the queue and not
-     * counted yet may have been run for one that was: that one, perhaps an earlier event of this very caller, then waits
-     * although nothing is counted, and must not be overtaken.
+     * Runs the event, or queues it and runs the oldest waiting one. The queue can hold an event although the count was 0, because
+     * another event that was not counted yet has run in its place. The waiting event may come from this caller, so it must not be
+     * overtaken.
      */
     private void runInOrder(Runnable event) {
         if (waiting.isEmpty()) {
@@ -120,8 +120,8 @@ public final class PartitionOwner {
     }
 
     /**
-     * Runs the event and returns when it has run. For changes of role, which are rare and must be answered as a whole;
-     * never on a network thread, nor within an event.
+     * Runs the event and waits for it. For role changes, which are rare and answered together. Never call it on a network thread
+     * or within an event.
      */
     public void executeAndWait(Runnable event) {
         CountDownLatch done = new CountDownLatch(1);
@@ -150,7 +150,7 @@ public final class PartitionOwner {
         }
     }
 
-    /** An event answers for its own failures; one that does not is a bug, which must not stop the partition. */
+    /** Events handle their own failures. An exception here is a bug, and must not stop the partition. */
     private static void run(Runnable event) {
         try {
             event.run();

@@ -9,7 +9,8 @@ import io.barnabas.common.protocol.Errors;
  * @param error NONE, or why nothing was read
  * @param info what was found; null with an error
  * @param preferredReadReplica the broker that should be asked instead, -1 for this one (KIP-392)
- * @param isExpectedSoon whether the partition is not here and may be in a moment: no reason to answer, nor to mention it
+ * @param isExpectedSoon whether the partition is missing but may arrive in a moment. It then neither ends the wait nor appears in
+ *     the response
  */
 public record PartitionRead(Errors error, LogReadInfo info, int preferredReadReplica, boolean isExpectedSoon) {
     PartitionRead(LogReadInfo info) {

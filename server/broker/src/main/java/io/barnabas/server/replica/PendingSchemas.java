@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
  * owner.
  */
 final class PendingSchemas {
-    /** Appends that may wait for a partition. Their memory is bounded apart, and the registry's answers in time. */
+    /**
+     * The maximum number of waiting appends per partition. Their memory and the registry's response time have separate limits.
+     */
     private static final int MAX_WAITING = 1_000;
 
     private final HostedPartition hosted;
@@ -69,7 +71,7 @@ final class PendingSchemas {
         return true;
     }
 
-    /** The first appends of the connection that have their verdicts continue. */
+    /** Continues the connection's waiting appends in order, up to the first one without a verdict. */
     private void release(String connection) {
         Queue<Waiting> waiting = byConnection.get(connection);
         while (waiting != null && !waiting.isEmpty() && waiting.peek().verdict().isDone()) {

@@ -17,7 +17,7 @@ import java.util.Map;
  * methods are called in an event of the partition's owner.
  */
 final class PendingVerifications {
-    /** Appends that may wait for one producer; clients have 5 requests under way, and their memory is bounded apart. */
+    /** The maximum number of waiting appends per producer. Clients have 5 requests in flight. Memory has a separate limit. */
     private static final int MAX_WAITING = 1_000;
 
     private final HostedPartition hosted;

@@ -25,7 +25,7 @@ public abstract class ProduceOperation {
     private final int timeoutMs;
     private final Executor loop;
     private final List<PartitionAppend> appends;
-    /** Appends not finished, and one for the caller that still hands them out. */
+    /** The number of unfinished appends, plus one while the caller is still submitting them. */
     private final AtomicInteger remaining = new AtomicInteger(1);
 
     private RequestTimer timer;
@@ -46,7 +46,7 @@ public abstract class ProduceOperation {
         this.appends = new ArrayList<>(partitions);
     }
 
-    /** Has records that would begin a transaction in their partition verified first. */
+    /** Enables the verification of records that would begin a transaction in their partition. */
     public final void verifyTransactions(TransactionCheck transactionCheck) {
         check = transactionCheck;
     }
@@ -56,7 +56,7 @@ public abstract class ProduceOperation {
         return check;
     }
 
-    /** Has the schema ids of records checked, in topics that demand it. */
+    /** Enables the check of schema ids in topics that require it. */
     public final void validateSchemas(SchemaIds ids) {
         schemaIds = ids;
     }
@@ -118,7 +118,7 @@ public abstract class ProduceOperation {
     /** The records are in the logs or were refused, and are not read any more. Called on any thread. */
     protected abstract void onRecordsAppended();
 
-    /** Everything is settled: time to answer. On any thread. */
+    /** Called on any thread when all partitions have their results, to send the response. */
     protected abstract void onComplete();
 
     /** Whether the producer has disconnected. */
@@ -131,7 +131,7 @@ public abstract class ProduceOperation {
         remaining.addAndGet(appends.size());
     }
 
-    /** One append is finished, or the caller has handed out all of them. */
+    /** Called when one append has finished, and once when the caller has submitted all of them. */
     final void onAppended() {
         if (remaining.decrementAndGet() > 0) {
             return;
@@ -161,7 +161,7 @@ public abstract class ProduceOperation {
             lists.add(acknowledged ? null : append.hosted().produceWaits());
         }
         if (all) {
-            // The followers were quicker than this event loop: no list would ever wake it.
+            // The followers have acknowledged already, so no later event would complete a delayed operation.
             onComplete();
             return;
         }

@@ -8,7 +8,7 @@ import io.barnabas.common.Uuid;
  * and must not block.
  */
 public interface ReplicaFetchers {
-    /** Copies nothing: a broker alone. */
+    /** Replicates nothing. For a broker without peers. */
     ReplicaFetchers NONE = new ReplicaFetchers() {
         @Override
         public void follow(OwnedPartition partition, Uuid topicId, int leaderId, int leaderEpoch) {}

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of this broker: gives them their roles, appends to them and reads from them.
+ * Manages the replicas of this broker. It applies their roles, appends to them and reads from them.
  *
- * <p>The controller's requests ({@link #becomeLeaderOrFollower}, {@link #stopReplica}) touch the disk and may wait for a
- * partition at work: they belong on a thread of their own, never on a network thread. Everything else never blocks.
+ * <p>The controller's requests ({@link #becomeLeaderOrFollower}, {@link #stopReplica}) access the disk and may wait for a busy
+ * partition. They must run on their own thread, never on a network thread. Produce and fetch requests never block.
  */
 public final class ReplicaManager {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
@@ -57,7 +57,7 @@ public final class ReplicaManager {
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
     private final List<Consumer<String>> topicDeletionListeners = new CopyOnWriteArrayList<>();
     private int controllerEpoch = -1;
-    /** The epoch of a registration that was removed under this broker's feet, until it has roles under a later one. */
+    /** The epoch of a registration that was removed while this broker ran. Kept until it gets roles under a later epoch. */
     private volatile long fencedEpoch = NO_BROKER_EPOCH;
 
     /**
@@ -112,7 +112,7 @@ public final class ReplicaManager {
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waiting, peers.fetchers());
     }
 
-    /** Wall-clock time that never steps: else a corrected clock would throw every follower out of sync at once. */
+    /** Wall-clock time that never jumps. A clock correction would otherwise remove all followers from the in-sync sets. */
     private static LongSupplier steady(Time time) {
         long originMs = time.milliseconds() - time.nanoseconds() / 1_000_000;
         return () -> originMs + time.nanoseconds() / 1_000_000;
@@ -144,7 +144,7 @@ public final class ReplicaManager {
     /**
      * The log of a partition has finished loading or failed to. Its replica takes its waiting role. Blocks.
      *
-     * @return NONE, or what the controller has to know, since it took the role for taken
+     * @return NONE, or an error to report to the controller, which assumes that the role was applied
      */
     public synchronized Errors onLogSettled(TopicPartition tp) {
         return leaderAndIsrApplier.onLogSettled(tp);
@@ -316,7 +316,7 @@ public final class ReplicaManager {
     }
 
     /**
-     * Moves replicas to other log directories (KIP-113), or notes where they are to be created.
+     * Moves replicas to other log directories (KIP-113), or records where to create them.
      *
      * @param wanted absolute paths of directories
      * @param done called on a background thread with the result for each replica: NONE if its move has begun,
@@ -368,7 +368,7 @@ public final class ReplicaManager {
         });
     }
 
-    /** What {@link #start} does now and then; for tests. */
+    /** Runs the periodic check for lagging followers once. For tests. */
     void maybeShrinkIsrs() {
         isrManager.maybeShrinkAll(partitions);
     }

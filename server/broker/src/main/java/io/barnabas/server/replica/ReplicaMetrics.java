@@ -11,7 +11,7 @@ import java.util.function.ToIntFunction;
 
 /** Publishes how many partitions of this broker are in which state. Each value is counted when it is read. */
 final class ReplicaMetrics {
-    /** A transaction is late when it is open for so much longer than it may be. */
+    /** A transaction is late when it exceeds the maximum transaction time-out by this much. */
     private static final long LATE_BUFFER_MS = 5 * 60 * 1000L;
 
     private final Metrics metrics;

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
  * The services through which replicas reach the rest of the cluster.
  *
  * @param brokerEpoch the epoch of this broker's registration, -1 while there is none
- * @param fetchers copies what this broker follows
+ * @param fetchers replicate the partitions that this broker follows
  * @param inSyncReplicas takes proposals of in-sync sets to the controller
- * @param leaderQuota limit on what followers that are not in sync are given (KIP-73)
+ * @param leaderQuota limits the records sent to followers that are not in sync (KIP-73)
  * @param alterLogDirsQuota limit on copying from one of this broker's log directories to another (KIP-113)
  */
 public record ReplicaPeers(

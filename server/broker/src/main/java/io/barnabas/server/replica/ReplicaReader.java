@@ -26,7 +26,7 @@ final class ReplicaReader {
 
     /**
      * @param rackAware whether consumers are sent to replicas in their own rack (KIP-392)
-     * @param leaderQuota limit on what followers out of sync are given (KIP-73)
+     * @param leaderQuota limits the records sent to followers that are not in sync (KIP-73)
      */
     ReplicaReader(
             PartitionRegistry partitions,
@@ -87,7 +87,7 @@ final class ReplicaReader {
                 && !(partition.state() instanceof Leader leader && leader.isInSync(position.replicaId()));
     }
 
-    /** What was read goes out: counts the request, and what followers of throttled partitions get. */
+    /** Counts the request that is being answered, and the bytes that followers get from throttled partitions. */
     void onAnswer(FetchParams params, List<FetchPartition> wanted, PartitionRead[] reads) {
         count(wanted);
         if (!params.isFromFollower() || leaderQuota.isIdle()) {

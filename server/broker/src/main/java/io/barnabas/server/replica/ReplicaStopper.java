@@ -22,7 +22,7 @@ final class ReplicaStopper {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
     /** The topic is being deleted: no epoch can be newer. */
     private static final int EPOCH_DURING_DELETE = -2;
-    /** The controller does not send a reason. */
+    /** The request has no leader epoch. */
     private static final int NO_EPOCH = -1;
     /** The leader of a partition whose topic is being deleted. */
     private static final int LEADER_DURING_DELETE = -2;
@@ -46,7 +46,7 @@ final class ReplicaStopper {
         this.fetchers = fetchers;
     }
 
-    /** Applies a request whose epochs have been checked; all three forms the protocol had over time. */
+    /** Applies a request whose epochs have been checked. It handles all three formats of StopReplica. */
     StopReplicaResponseData apply(StopReplicaRequestData request) {
         StopReplicaResponseData response = new StopReplicaResponseData();
         boolean delete = request.deletePartitions();
@@ -125,7 +125,7 @@ final class ReplicaStopper {
                 return Errors.FENCED_LEADER_EPOCH;
             }
             fetchers.unfollow(tp);
-            // Out of the registry first: a request that is woken must not find it again.
+            // Remove the partition from the registry first, so that a woken request does not find it again.
             partitions.remove(tp);
             hosted.owner().executeAndWait(() -> {
                 partition.makeOffline(false);

@@ -6,8 +6,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time-outs of waiting requests. Where the connection's event loop keeps time itself it is asked, since it needs no lock
- * and no other thread; else a scheduler shared by all.
+ * Schedules the time-outs of waiting requests. It uses the connection's event loop if that can schedule, because this needs no
+ * lock and no other thread. Otherwise it uses a shared scheduler.
  */
 public final class RequestTimer {
     private final ScheduledExecutorService shared;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lines of state-change.log about roles, in the words operators search for. */
+/** Writes changes of roles to state-change.log, with the texts that operators search for. */
 final class StateChangeLogger {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
     private static final byte RECOVERING = 1;

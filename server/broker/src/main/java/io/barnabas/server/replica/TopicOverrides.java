@@ -38,7 +38,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
      * @param listener receives every change with the topic and all its overrides; on the store's thread
      */
     public void start(BiConsumer<String, Map<String, String>> listener) {
-        // The listener first: a change between the two must not be lost, and is newer than what is read.
+        // Add the listener before the read, so that no change is lost. Its values take precedence over those read.
         store.addListener(this);
         onChange = listener;
         await(store.readAll(ConfigEntity.TOPICS))

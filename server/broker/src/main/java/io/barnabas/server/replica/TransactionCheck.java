@@ -6,7 +6,7 @@ import io.barnabas.common.protocol.Errors;
 /**
  * The transactional fields of a request that are needed to verify its records.
  *
- * @param transactionalId whose transaction
+ * @param transactionalId the id of the transaction
  * @param verifier asks the coordinator
  * @param abortable whether the client's version has TRANSACTION_ABORTABLE
  */

@@ -28,7 +28,7 @@ public final class TransactionMarkerOperation extends ProduceOperation {
     /**
      * The content of a marker.
      *
-     * @param producerId whose transaction it ends
+     * @param producerId the producer whose transaction ends
      * @param producerEpoch the epoch from which on the producer may write; older ones are fenced
      * @param committed whether the transaction is committed, else it is aborted
      * @param coordinatorEpoch leader epoch of the coordinator's partition of {@code __transaction_state}
@@ -91,7 +91,7 @@ public final class TransactionMarkerOperation extends ProduceOperation {
 
     @Override
     protected void onRecordsAppended() {
-        // The batches are no part of what came in.
+        // The batches do not point into the request's bytes, so there is nothing to release.
     }
 
     @Override

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
  */
 public interface TransactionVerifier {
     /**
-     * Asks; never blocks.
+     * Requests the verification. Never blocks.
      *
-     * @param transactionalId whose transaction
+     * @param transactionalId the id of the transaction
      * @param producerId the id that its records carry
      * @param producerEpoch the epoch that its records carry
      * @param partitions that are about to be written

@@ -46,7 +46,7 @@ final class UnifiedLogMove implements LogMove {
                     present.read(from, maxBytes, FetchIsolation.LOG_END, true).records();
             return whole(records instanceof FileRecords file ? file.toMemory() : (MemoryRecords) records);
         } catch (ApiException e) {
-            // Retention or a truncation was faster: the next append begins where the log does.
+            // Retention or a truncation has removed the offset. The next append starts at the log's start.
             if (e.error() == Errors.OFFSET_OUT_OF_RANGE) {
                 return MemoryRecords.EMPTY;
             }
@@ -59,7 +59,7 @@ final class UnifiedLogMove implements LogMove {
         }
     }
 
-    /** Without a last batch that the limit has cut. */
+    /** Returns the records without an incomplete batch at the end. */
     private static MemoryRecords whole(MemoryRecords records) {
         int valid = records.validBytes();
         return valid == records.sizeInBytes()

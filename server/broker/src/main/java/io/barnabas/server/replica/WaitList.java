@@ -8,7 +8,7 @@ final class WaitList {
     /** Something that waits for several partitions. */
     interface Waiter {
         /**
-         * Something changed in the partition. Called under the list's lock: must not block, nor touch another list.
+         * Called under the list's lock when the partition has changed. It must not block or use another list.
          *
          * @param index the partition's place in the waiter's own order
          */

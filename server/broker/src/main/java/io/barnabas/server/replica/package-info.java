@@ -1,5 +1,5 @@
 /**
- * The partitions this broker hosts, who may change them when, and the requests that wait for them.
+ * The partitions that this broker hosts, the order of their changes, and the requests that wait for them.
  *
  * <p>{@link io.barnabas.server.replica.ReplicaManager} is the entry point. Each partition's changes run one at a time
  * through its {@link io.barnabas.server.replica.PartitionOwner}, on the calling thread if the partition is idle. This

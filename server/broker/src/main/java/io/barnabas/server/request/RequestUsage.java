@@ -26,7 +26,7 @@ public final class RequestUsage implements RequestQuota {
     private final long beginNs;
     /** 0 until the handler has returned. */
     private long handledNs;
-    /** By other parts of the broker than the handler. */
+    /** The time that parts of the broker other than the handler have worked for the request. */
     private long workedNs;
 
     private int delayMs;
@@ -68,7 +68,7 @@ public final class RequestUsage implements RequestQuota {
      * @return how long the client's next request has to wait, milliseconds
      */
     public int end(ApiMessage response) {
-        // The same requests as in Apache Kafka. Finding out about brokers asks the authorizer.
+        // Exempts the same requests as Apache Kafka. The check for a broker comes last because it calls the authorizer.
         boolean exempt = response == null || countsTime() && BrokerRequests.isFromBroker(context, request);
         int delay = delayMs(exempt);
         if (delay > 0 && response instanceof ThrottledResponse throttled) {

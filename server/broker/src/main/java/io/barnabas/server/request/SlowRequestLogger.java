@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class SlowRequestLogger implements RequestObserver {
     private static final Logger LOG = LoggerFactory.getLogger(SlowRequestLogger.class);
 
-    /** Enough for a page. */
+    /** About one page of output. */
     private static final int MAX_REMEMBERED = 20;
 
     private final long limitNs;

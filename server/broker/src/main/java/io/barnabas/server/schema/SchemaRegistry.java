@@ -44,13 +44,13 @@ public final class SchemaRegistry implements SchemaIds {
     private final ScheduledThreadPoolExecutor threads;
     private final Set<Integer> known = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Question> questions = new HashMap<>();
-    /** While the registry does not answer, one question at a time finds out whether it does again. */
+    /** While the registry does not answer, only one request at a time is sent to check whether it is back. */
     private boolean failing;
 
     /** A question on its way to the registry. */
     private static final class Question {
         private final CompletableFuture<Answer> answer;
-        /** For those who asked after the question was sent. The schema may have been registered in the meantime. */
+        /** The result for callers that came after the request was sent. The schema may have been registered since. */
         private CompletableFuture<Answer> next;
 
         Question(CompletableFuture<Answer> answer) {

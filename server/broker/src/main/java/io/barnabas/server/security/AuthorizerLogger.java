@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
  */
 public final class AuthorizerLogger {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.authorizer.logger");
-    /** Each of them is one line. Denials beyond this number are all logged. */
+    /** The maximum number of distinct denials that are counted. Each becomes one log line. Further ones are all logged. */
     private static final int MAX_COUNTED = 10_000;
 
     private final boolean counts;
@@ -82,7 +82,7 @@ public final class AuthorizerLogger {
         LOG.debug("principal = {} is a super user, allowing operation without checking acls.", principal);
     }
 
-    /** The ACL behind a decision. */
+    /** Logs the ACL that caused a decision. */
     void reason(
             AclClient client,
             AclOperation operation,
@@ -110,7 +110,7 @@ public final class AuthorizerLogger {
     }
 
     /**
-     * The decision itself. What a response only hides is logged at TRACE.
+     * Logs the decision. A denial that only hides a resource from a response is logged at TRACE.
      *
      * @param name null for at least one resource of the type
      */

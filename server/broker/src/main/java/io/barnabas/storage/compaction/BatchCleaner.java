@@ -43,7 +43,7 @@ public final class BatchCleaner {
      * @param map built from the log's dirty part
      * @param transactions for this pass only; contains the aborted transactions of the range
      * @param lastRecords the last of every active producer, by its id
-     * @param buffers what decompression works in
+     * @param buffers the buffers for decompression
      */
     public BatchCleaner(
             CleaningRun run,
@@ -61,9 +61,9 @@ public final class BatchCleaner {
     }
 
     /**
-     * What stays of the next batch.
+     * Cleans the next batch.
      *
-     * @return the very batch if all of it does; another one, in bytes of its own, if a part does; empty if nothing does
+     * @return the same batch if all records stay, a copy if some stay, or empty if the batch is dropped
      * @throws io.barnabas.common.record.InvalidRecordException the records do not parse
      */
     public Optional<RecordBatch> clean(RecordBatch batch) {
@@ -91,7 +91,7 @@ public final class BatchCleaner {
         private int keptRecords;
         private boolean tombstones;
 
-        /** That no record stays. */
+        /** A decision that keeps no record. */
         static Decision of(RecordBatch batch) {
             Decision none = new Decision();
             none.records = Math.max(0, batch.count());

@@ -42,7 +42,7 @@ public final class CleanedTransactions {
         ahead.addAll(transactions);
     }
 
-    /** Takes note of the next batch, of data. Returns whether its transaction was aborted. */
+    /** Processes the next data batch. Returns whether its transaction was aborted. */
     boolean onDataBatch(RecordBatch batch) {
         meet(batch);
         if (!batch.isTransactional()) {
@@ -61,7 +61,7 @@ public final class CleanedTransactions {
     boolean onControlBatch(RecordBatch batch) {
         meet(batch);
         if (batch.count() == 0) {
-            // Emptied by an earlier cleaning, when it could go already.
+            // An earlier cleaning has emptied the batch, so it was deletable then.
             return true;
         }
         EndTransactionMarker marker = batch.endTransactionMarker();
@@ -79,10 +79,7 @@ public final class CleanedTransactions {
         return false;
     }
 
-    /**
-     * Aborted transactions whose markers were passed and stay, since the last call: the cleaned log's transaction index
-     * holds these.
-     */
+    /** Returns the aborted transactions whose markers were kept since the last call, for the cleaned transaction index. */
     public List<AbortedTxn> takeRetained() {
         if (retained.isEmpty()) {
             return List.of();
@@ -92,7 +89,7 @@ public final class CleanedTransactions {
         return taken;
     }
 
-    /** Those whose marker lies below the batch are over. */
+    /** Activates the aborted transactions that begin by the end of this batch, except those that ended before it. */
     private void meet(RecordBatch batch) {
         while (!ahead.isEmpty() && ahead.peek().firstOffset() <= batch.lastOffset()) {
             AbortedTxn txn = ahead.poll();

@@ -57,7 +57,7 @@ public final class CleanerStats {
         return messagesWritten;
     }
 
-    /** Records without a key, as a topic has them that was not compacted from the start. */
+    /** The number of records without a key. They occur in topics that were not compacted from the start. */
     public long invalidMessagesRead() {
         return invalidMessagesRead;
     }

@@ -5,15 +5,15 @@ import io.barnabas.common.Durations;
 /**
  * The parameters that stay the same during one cleaning or a part of it.
  *
- * @param endOffset the first offset that this cleaning leaves alone: the batch before it stays, if need be without
- *     records, so that a replica that copies the log does not take its end for an earlier one (KAFKA-17076)
+ * @param endOffset the first offset that this cleaning leaves alone. The batch before it stays, if necessary without records, so
+ *     that a replica that copies the log sees the right end offset (KAFKA-17076)
  * @param nowMs the time, in ms
  * @param deleteRetentionMs {@code delete.retention.ms}: how long tombstones and markers stay once they are all that is
  *     left
  * @param keepOldFormatTombstones whether tombstones in batches of magic 0 and 1, which have no delete horizon, stay
  */
 public record CleaningRun(long endOffset, long nowMs, long deleteRetentionMs, boolean keepOldFormatTombstones) {
-    /** When tombstones go that this cleaning meets first, ms since the epoch. */
+    /** The delete horizon for tombstones that this cleaning sees first, in ms since the epoch. */
     long deleteHorizonMs() {
         return nowMs + Durations.bounded(deleteRetentionMs);
     }

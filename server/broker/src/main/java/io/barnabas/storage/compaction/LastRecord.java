@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param producerEpoch its present epoch
  */
 public record LastRecord(OptionalLong lastDataOffset, short producerEpoch) {
-    /** Whether the batch holds it. */
+    /** Whether the batch contains this record. */
     boolean isIn(RecordBatch batch) {
         return lastDataOffset.isPresent()
                 ? batch.lastOffset() == lastDataOffset.getAsLong()

@@ -9,11 +9,11 @@ import java.util.Arrays;
  * thread-safe.
  */
 public final class OffsetMap {
-    /** What a key takes. */
+    /** The memory for one key. */
     public static final int BYTES_PER_ENTRY = 24;
 
     private static final int LONGS_PER_ENTRY = 3;
-    /** Growing copies a piece, so that there is never more than this part of the map in memory twice. */
+    /** The map grows one piece at a time, so at most one piece is in memory twice. */
     private static final int PIECES = 64;
 
     private static final int MIN_PIECE_SLOTS = 1024;
@@ -49,9 +49,9 @@ public final class OffsetMap {
     }
 
     /**
-     * Notes an offset for a key, in place of the one noted before.
+     * Stores the offset of a key, replacing the previous one.
      *
-     * @return false when there is no room for another key; nothing is noted then
+     * @return false when there is no room for another key; nothing is stored then
      */
     public boolean put(ByteBuffer key, long offset) {
         hash.hash(key);
@@ -74,7 +74,7 @@ public final class OffsetMap {
         return true;
     }
 
-    /** The offset noted last for a key, or -1. */
+    /** The offset stored last for a key, or -1. */
     public long get(ByteBuffer key) {
         hash.hash(key);
         long[] slots = pieces[piece()];
@@ -90,7 +90,7 @@ public final class OffsetMap {
         return latestOffset;
     }
 
-    /** Notes that there is nothing to be noted up to this offset. Lower ones are ignored. */
+    /** Extends the range that the map covers to this offset. Lower offsets are ignored. */
     public void updateLatestOffset(long offset) {
         latestOffset = Math.max(latestOffset, offset);
     }
@@ -110,7 +110,7 @@ public final class OffsetMap {
         return (double) size / ((long) slotsPerPiece * pieces.length);
     }
 
-    /** What it takes just now, in bytes. */
+    /** The memory in use, in bytes. */
     public long memoryBytes() {
         long longs = 0;
         for (long[] piece : pieces) {
@@ -146,7 +146,7 @@ public final class OffsetMap {
         return -1;
     }
 
-    /** The piece with a free slot, and three quarters full at most as long as it may still grow. */
+    /** Returns the piece's slots. It first grows a piece that is three quarters full and below its maximum size. */
     private long[] withRoom(int piece) {
         long[] slots = pieces[piece];
         int count = slots == null ? 0 : slots.length / LONGS_PER_ENTRY;

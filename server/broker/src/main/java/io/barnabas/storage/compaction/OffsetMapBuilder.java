@@ -20,7 +20,7 @@ public final class OffsetMapBuilder {
      * @param map empty
      * @param startOffset the first dirty offset; of the batch that holds it, records below do not count
      * @param transactions for this pass only; contains the aborted transactions from the start offset on
-     * @param buffers what decompression works in
+     * @param buffers the buffers for decompression
      */
     public OffsetMapBuilder(
             OffsetMap map,

@@ -4,8 +4,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
 /**
- * There is no room on the volume of a log directory: nothing was appended, and nothing is wrong with the disk. Clients see
- * KAFKA_STORAGE_ERROR, which they retry; within the broker it is not to be taken for a failed directory.
+ * Thrown when the volume of a log directory is full. Nothing was appended, and the disk has not failed. Clients get
+ * KAFKA_STORAGE_ERROR and retry. The broker must not treat it as a failure of the directory.
  */
 public final class DiskFullException extends ApiException {
     private static final long serialVersionUID = 1L;

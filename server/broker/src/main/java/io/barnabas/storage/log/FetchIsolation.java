@@ -6,6 +6,6 @@ public enum FetchIsolation {
     LOG_END,
     /** What all in-sync replicas have: consumers with {@code read_uncommitted}. */
     HIGH_WATERMARK,
-    /** What no open transaction can still take back: consumers with {@code read_committed}. */
+    /** Up to the last stable offset: consumers with {@code read_committed}. */
     TXN_COMMITTED
 }

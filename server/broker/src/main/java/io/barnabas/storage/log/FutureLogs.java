@@ -99,7 +99,7 @@ final class FutureLogs {
     }
 
     /**
-     * Takes the future log out of this keeping, under the partition's own name.
+     * Renames the future log's directory to the partition's name, and removes the log from this collection.
      *
      * @throws ApiException KAFKA_STORAGE_ERROR when there is none
      */

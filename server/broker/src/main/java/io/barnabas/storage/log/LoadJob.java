@@ -71,9 +71,10 @@ final class LoadJob {
     }
 
     /**
-     * The first step if it was not done, and the second if it is short or the first was done before.
+     * Runs the next step of the load. The first call checks the files, and also reads them if there is little to read. Otherwise
+     * a second call reads them.
      *
-     * @param longBytes how much is too much to read at once
+     * @param longBytes the most bytes that the first call reads
      * @param onLoaded receives the log; after a cancellation the log is either not loaded or has been delivered here
      * @return null if there is a second step
      */

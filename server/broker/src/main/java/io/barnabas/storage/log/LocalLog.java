@@ -90,7 +90,7 @@ final class LocalLog {
         }
     }
 
-    /** There are so many bytes more that no flush has covered. Called by one thread at a time. */
+    /** Counts appended bytes that are not flushed yet. Called by one thread at a time. */
     void noteUnflushed(long bytes) {
         appendedBytes = appendedBytes + bytes;
     }
@@ -131,8 +131,7 @@ final class LocalLog {
                 throw new IllegalStateException("Trying to roll a new log segment for " + context.topicPartition()
                         + " with start offset " + baseOffset + " while it already exists");
             }
-            // An empty segment whose index is full, for example because segment.index.bytes is too small: create it
-            // again.
+            // Recreate an empty segment whose index is full, for example because segment.index.bytes is too small.
             active.deleteIfExists();
         } else {
             active.onBecomeInactiveSegment();
@@ -176,12 +175,12 @@ final class LocalLog {
                                 : 0));
     }
 
-    /** Takes segments out of the log; their files are the caller's to delete. */
+    /** Removes segments from the log. The caller deletes their files. */
     void removeSegments(List<LogSegment> gone) {
         segments.removeAll(gone);
     }
 
-    /** Drops the offsets from {@code offset} on; returns the segments that are now without a log. */
+    /** Truncates the log to {@code offset}. Returns the removed segments. */
     List<LogSegment> truncateTo(long offset) throws IOException {
         List<LogSegment> gone = segments.all().stream()
                 .filter(segment -> segment.baseOffset() > offset)
@@ -197,7 +196,7 @@ final class LocalLog {
         List<LogSegment> gone = new ArrayList<>(segments.all());
         LogSegment replaced = segments.floor(offset);
         if (replaced != null && replaced.baseOffset() == offset) {
-            // Its files' names are needed at once.
+            // Delete it now, because the new segment needs the same file names.
             replaced.deleteIfExists();
             gone.remove(replaced);
         }
@@ -207,7 +206,7 @@ final class LocalLog {
         return gone;
     }
 
-    /** What a segment created now is created with. */
+    /** The configuration of a new segment. */
     SegmentConfig segmentConfig() {
         return segmentConfig(config, context);
     }

@@ -19,10 +19,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The append path: validate, decide, write, take note, publish.
+ * Appends to a log. It validates the batch, checks it against the producer state, writes it, updates the producer state, and
+ * publishes the new end.
  *
- * <p>Validation needs no lock and changes nothing but the batch's own header. Under the lock, producer state decides
- * before anything is written, and takes note only after: a refused batch leaves no trace.
+ * <p>Validation needs no lock and changes nothing but the batch's own header. The other steps run under the lock. The producer
+ * state changes only after the write, so a refused batch has no effect.
  */
 final class LogAppender {
     private final LogState log;
@@ -194,8 +195,8 @@ final class LogAppender {
     }
 
     /**
-     * The leader's log may be older than the present segment.bytes, so that what was read of it, or even one batch, is
-     * larger than a segment may be now.
+     * The leader may have written its log with a larger segment.bytes. Then the fetched records, or even one batch, can exceed
+     * the current limit.
      */
     private void appendOneByOne(MemoryRecords records) throws IOException {
         int position = 0;

@@ -87,7 +87,7 @@ final class LogCheckpoints {
         highWatermarks = new Entry(dir, OffsetCheckpointFile.HIGH_WATERMARK);
     }
 
-    /** Reads the files, creating empty ones where they are missing. A file that makes no sense counts as empty. */
+    /** Reads the files and creates the missing ones. A malformed file counts as empty. */
     void read() throws IOException {
         recoveryPoints.read();
         logStartOffsets.read();
@@ -100,7 +100,7 @@ final class LogCheckpoints {
                 recoveryPoints.of(tp), logStartOffsets.of(tp), highWatermarks.of(tp), hadCleanShutdown);
     }
 
-    /** Sees to it that a new log does not inherit the offsets of a deleted one of the same name. */
+    /** Removes the partition's offsets, so that a new log does not inherit those of a deleted log with the same name. */
     void forget(TopicPartition tp) throws IOException {
         recoveryPoints.forget(tp);
         logStartOffsets.forget(tp);

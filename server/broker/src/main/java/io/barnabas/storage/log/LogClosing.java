@@ -10,12 +10,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Flushes and closes the logs of all directories, and notes where there is nothing to recover. */
+/** Flushes and closes the logs of all directories, and marks the directories that need no recovery. */
 final class LogClosing {
-    /**
-     * For one directory, at least. Each log is forced to the device, and a file system writes what several threads force at
-     * the same time together.
-     */
+    /** The minimum number of threads per directory. Each log is flushed, and a file system combines concurrent flushes. */
     private static final int MIN_THREADS = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");

@@ -31,7 +31,7 @@ final class LogConfigs {
         return defaults.withOverrides(overrides.apply(topic));
     }
 
-    /** Of the partition that a directory under deletion was. */
+    /** The configuration of the topic to which a deleted directory belonged. */
     LogConfig of(Path deletedDirectory) {
         return LogFileNames.partition(deletedDirectory.getFileName().toString())
                 .map(tp -> of(tp.topic()))

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes partitions' directories: renamed at once, so that a new log of the same name can be created, and removed from
- * disk {@code file.delete.delay.ms} later, when reads under way have ended.
+ * Deletes the directories of partitions. It renames a directory at once, so that a new log with the same name can be created. It
+ * removes the files {@code file.delete.delay.ms} later, when running reads have ended.
  */
 final class LogDeleter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");

@@ -45,7 +45,7 @@ public final class LogDir implements AutoCloseable {
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private FileChannel lockChannel;
 
-    /** One whose volume may be filled. */
+    /** A directory without reserved space. */
     public LogDir(Path path) {
         this(path, new DiskSpace(path.toString(), Volume.of(path), 0, Time.SYSTEM));
     }
@@ -61,7 +61,7 @@ public final class LogDir implements AutoCloseable {
         return space;
     }
 
-    /** What to throw instead of an append, or a new log, that there is no room for. */
+    /** Creates the exception for an append or a new log that does not fit on the volume. */
     DiskFullException full(String what, IOException cause) {
         return new DiskFullException(what + ": log directory " + path + " is full", cause);
     }
@@ -70,7 +70,7 @@ public final class LogDir implements AutoCloseable {
         return path;
     }
 
-    /** What validation of compressed batches works in. */
+    /** The buffers for the validation of compressed batches. */
     BufferSupplier decompressionBuffers() {
         return decompressionBuffers;
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log directories of a broker with their checkpoints: which are held, which are online, which has the fewest logs. */
+/** The log directories of a broker and their checkpoints. It locks them, tracks which are online, and picks one for a new log. */
 final class LogDirs {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
@@ -129,7 +129,7 @@ final class LogDirs {
         online().forEach(dir -> dir.space().look());
     }
 
-    /** The one with the fewest of these logs, one with room if there is any; empty when none is online. */
+    /** Returns the online directory with the fewest logs, preferring those with free space. Empty if none is online. */
     Optional<LogDir> emptiest(Collection<UnifiedLog> logs) {
         LogDir best = null;
         long fewest = Long.MAX_VALUE;

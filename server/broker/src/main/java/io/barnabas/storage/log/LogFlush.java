@@ -33,8 +33,7 @@ final class LogFlush {
         try {
             force(offset);
         } catch (NoSuchFileException | ClosedChannelException e) {
-            // The directory may be being renamed. With the lock held, names and files match, and the files can be
-            // opened.
+            // A rename of the directory may be in progress. Under the lock, names and files match.
             log.lock.lock();
             try {
                 force(offset);
@@ -57,7 +56,7 @@ final class LogFlush {
         }
     }
 
-    /** A recovery begins with the producers as they are at the recovery point: without them it reads what came before. */
+    /** Recovery starts from the producer snapshot at the recovery point. Without it, recovery must read earlier batches. */
     private void forceSnapshot(long offset) throws IOException {
         Optional<Path> snapshot;
         log.lock.lock();
@@ -71,10 +70,7 @@ final class LogFlush {
         }
     }
 
-    /**
-     * Forces all records to the device, and writes down the producers there: the next recovery begins right at this
-     * place and needs nothing from before.
-     */
+    /** Flushes all records and writes a producer snapshot, so that the next recovery reads nothing before this offset. */
     void flushWithProducers() {
         long end;
         log.lock.lock();

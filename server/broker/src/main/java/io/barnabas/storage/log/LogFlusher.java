@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * the most of them are flushed until half the limit is left. The operating system has usually written these bytes
  * already, so the flush mainly moves the recovery points.
  *
- * <p>Forcing takes the disk's time, so it has a thread of its own, while there is something to do.
+ * <p>A flush waits for the disk, so it runs on its own thread, which exists only while there is work.
  */
 final class LogFlusher {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
@@ -52,7 +52,7 @@ final class LogFlusher {
         running.start();
     }
 
-    /** Forces the logs of one directory on this thread, if there is reason to. */
+    /** Flushes logs of one directory on this thread if they have too many unflushed bytes. */
     void flush(Collection<UnifiedLog> logs) {
         long left = unflushed(logs);
         if (left <= maxUnflushedBytes) {

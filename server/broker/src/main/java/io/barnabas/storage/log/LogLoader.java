@@ -96,7 +96,7 @@ final class LogLoader {
     }
 
     /**
-     * Recovers what has to be and puts the log together.
+     * Recovers the log if necessary, and creates the log object.
      *
      * @throws LoadCancelledException when it was cancelled; the files are in the same state as after a crash
      */

@@ -172,7 +172,7 @@ final class LogLoading {
                 .toList();
     }
 
-    /** Whether all logs there that were not cleanly closed are loaded: nothing but a flush is missing to a clean stop. */
+    /** Whether the directory needs no recovery any more, so that a flush is enough for a clean shutdown. */
     boolean isSettled(LogDirLoader directory) {
         boolean complete = !incomplete.contains(directory.dir())
                 && unloaded(directory.dir()).isEmpty();
@@ -275,7 +275,7 @@ final class LogLoading {
             directory.dir()
         };
         loaded.incrementAndGet();
-        // One line per log is for the starts in which something was done to the logs.
+        // Each log gets a line at INFO only after an unclean shutdown.
         if (directory.hadCleanShutdown()) {
             LOG.debug(line, values);
         } else {

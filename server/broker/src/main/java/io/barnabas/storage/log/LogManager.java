@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class LogManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** What a new log takes: a directory, and a block for each of its files. */
+    /** The disk space of a new log: a directory, and a block for each of its files. */
     private static final int NEW_LOG_BYTES = 32 * 1024;
 
     private final LogManagerSettings settings;
@@ -68,7 +68,7 @@ public final class LogManager implements AutoCloseable {
     /**
      * A manager that has not touched the disk yet.
      *
-     * @param defaultConfig what a topic without overrides gets
+     * @param defaultConfig the configuration of topics without overrides
      * @param scheduler runs the background work; handed in running, and left running
      */
     public LogManager(
@@ -104,7 +104,7 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Who compacts the logs from now on, and does the retention of those that are compacted. */
+    /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */
     public void useCleaning(LogCleaning cleaner) {
         cleaning = cleaner;
     }
@@ -174,7 +174,7 @@ public final class LogManager implements AutoCloseable {
             }
             log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
             logs.put(tp, log);
-            // What changed between the log's beginning to load and now passed it by.
+            // The log has missed configuration changes made while it was loading.
             log.updateConfig(configs.of(tp.topic()));
         }
 
@@ -279,7 +279,7 @@ public final class LogManager implements AutoCloseable {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log of " + tp + " is not recovered yet");
             }
             if (offline.contains(tp) || (!isNew && dirs.isAnyOffline())) {
-                // An empty log elsewhere would pass for the partition's and lose its records.
+                // An empty log in another directory would replace the partition's log, and its records would be lost.
                 throw new ApiException(
                         Errors.KAFKA_STORAGE_ERROR, "The log directory of " + tp + " is offline on this broker");
             }
@@ -295,7 +295,7 @@ public final class LogManager implements AutoCloseable {
         return dirs.areAllOffline();
     }
 
-    /** Retention may have something to give back; it need not wait for its hour. */
+    /** Retention may free disk space, so it runs now and does not wait for its interval. */
     private void onFull(LogDir dir) {
         LOG.debug("Looking for segments of {} that retention has done with", dir);
         scheduler.execute(this::cleanupLogs);
@@ -394,8 +394,7 @@ public final class LogManager implements AutoCloseable {
             throw dir.failed("Error while creating future log for " + tp, e);
         }
         UnifiedLog future = futureLogs.create(present, dir);
-        // From here on the cleaner leaves the partition alone: the copy must not miss a tombstone and keep what it
-        // deletes.
+        // The cleaner now skips the partition. Otherwise the copy could miss a tombstone and keep the deleted record.
         present.replacements().abort();
         return future;
     }
@@ -406,8 +405,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Puts the future log in the place of the present one, which is deleted later. There is a moment with both on disk
-     * under the partition's name, and none with neither.
+     * Puts the future log in the place of the present one, which is deleted later. For a moment both are on disk under the
+     * partition's name, so that at least one always exists.
      *
      * @param onReplaced run before the log that was present is closed
      * @throws ApiException KAFKA_STORAGE_ERROR when there is no future log, or its disk failed
@@ -438,19 +437,19 @@ public final class LogManager implements AutoCloseable {
         configs.onDefaults(newDefault);
     }
 
-    /** {@code producer.id.expiration.ms} is this from now on. */
+    /** Sets {@code producer.id.expiration.ms}. */
     public void updateProducerIdExpirationMs(int expirationMs) {
         producerIdExpirationMs = expirationMs;
     }
 
-    /** What a topic without overrides gets. */
+    /** The configuration of topics without overrides. */
     public LogConfig currentDefaultConfig() {
         return configs.defaults();
     }
 
     // ---------------------------------------------------------------- background
 
-    /** Removes the segments that retention has done with, in all logs. */
+    /** Deletes the segments whose retention has passed, except in logs that the cleaner handles. */
     public void cleanupLogs() {
         tasks.cleanupLogs(log -> !cleaning.isEnabled() || !log.config().compact());
     }
@@ -461,8 +460,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Writes {@code recovery-point-offset-checkpoint}, and once more when logs have been forced to the device because
-     * too much of them was not; that is not waited for.
+     * Writes {@code recovery-point-offset-checkpoint}, and starts a background flush of directories with too many unflushed
+     * bytes. The checkpoint is written again after that flush.
      */
     public void advanceRecoveryPoints() {
         checkpointLogRecoveryOffsets();
@@ -522,16 +521,16 @@ public final class LogManager implements AutoCloseable {
 
     // ---------------------------------------------------------------- stop
 
-    /** Flushes and closes all logs, and notes that there is nothing to recover. As {@code shutdown(-1)}. */
+    /** Flushes and closes all logs, and records the clean shutdown. Same as {@code shutdown(-1)}. */
     @Override
     public void close() {
         shutdown(-1L);
     }
 
     /**
-     * Flushes and closes all logs, and notes that there is nothing to recover.
+     * Flushes and closes all logs, and records the clean shutdown.
      *
-     * @param brokerEpoch what to note it with, -1 with ZooKeeper
+     * @param brokerEpoch the epoch to record, -1 with ZooKeeper
      */
     public synchronized void shutdown(long brokerEpoch) {
         LOG.info("Shutting down.");

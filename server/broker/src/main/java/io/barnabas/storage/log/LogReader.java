@@ -26,7 +26,7 @@ final class LogReader {
      * The batches from the one that holds {@code startOffset} up to {@code limit}.
      *
      * @param limit where reading stops, with its place on disk
-     * @param abortedTxns whether aborted transactions are to be collected
+     * @param abortedTxns whether to collect aborted transactions
      */
     FetchDataInfo read(
             long startOffset, int maxLength, boolean minOneMessage, LogOffsetMetadata limit, boolean abortedTxns)
@@ -77,7 +77,7 @@ final class LogReader {
         return end;
     }
 
-    /** What {@link UnifiedLog#offsetForTimestamp} answers. */
+    /** See {@link UnifiedLog#offsetForTimestamp}. */
     TimestampAndOffset search(long timestamp, long start, LeaderEpochFileCache epochs) throws IOException {
         if (timestamp == OffsetQuery.EARLIEST || timestamp == OffsetQuery.EARLIEST_LOCAL) {
             return new TimestampAndOffset(
@@ -95,7 +95,7 @@ final class LogReader {
         return found == null ? TimestampAndOffset.NOT_FOUND : found;
     }
 
-    /** What {@link UnifiedLog#boundariesBefore} answers. */
+    /** See {@link UnifiedLog#boundariesBefore}. */
     List<Long> boundariesBefore(long timestamp, long start) throws IOException {
         if (timestamp == OffsetQuery.EARLIEST) {
             return List.of(start);
@@ -107,7 +107,7 @@ final class LogReader {
         }
         List<LogSegment> segments = log.segments().all();
         for (int i = segments.size() - 1; i >= 0; i--) {
-            // Once one is old enough, the ones before it count as older.
+            // All segments before one that is old enough count as old enough, too.
             if (all || !offsets.isEmpty() || segments.get(i).lastModified() <= timestamp) {
                 offsets.add(Math.max(start, segments.get(i).baseOffset()));
             }

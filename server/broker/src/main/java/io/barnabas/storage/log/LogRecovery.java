@@ -90,7 +90,7 @@ final class LogRecovery {
         }
     }
 
-    /** Nothing is checked unless the end of the last segment is not what a clean stop leaves. */
+    /** Checks the batches only if the end of the last segment does not look like that of a clean shutdown. */
     private long endOfCleanLog() throws IOException {
         LogSegment active = segments.last();
         try {
@@ -157,7 +157,7 @@ final class LogRecovery {
         }
         int truncated = producers.recover(segment, from, this::onBatch);
         if (segment != segments.last()) {
-            // The next segment's recovery, or the next start, begins with the producers as they are here.
+            // The recovery of the next segment, or the next start, begins with this producer state.
             producers.snapshots().take(producers.manager(), false);
         }
         return truncated;

@@ -86,11 +86,11 @@ final class LogRetention {
                 "log retention size " + retentionBytes + " breach");
     }
 
-    /** Asks about segments from the oldest on, until one stays. */
+    /** Deletes segments from the oldest on, until the predicate keeps one. */
     private int delete(SegmentPredicate goes, String reason) throws IOException {
         log.lock.lock();
         try {
-            // A closed log's files are what the next start relies on.
+            // The files of a closed log must not change, because the next start relies on them.
             List<LogSegment> deletable = log.isClosed() ? List.of() : deletable(goes);
             if (deletable.isEmpty()) {
                 return 0;
@@ -104,7 +104,7 @@ final class LogRetention {
             }
             LogSegment last = deletable.get(deletable.size() - 1);
             long newStart = local.segments().higher(last.baseOffset()).baseOffset();
-            // Readers are turned away before the files go.
+            // Move the start offset first, so that no new read begins in the deleted files.
             if (newStart > log.logStartOffset()) {
                 log.moveLogStartOffset(newStart);
             }
@@ -120,7 +120,7 @@ final class LogRetention {
         List<LogSegment> deletable = new ArrayList<>();
         for (LogSegment segment : local.segments().all()) {
             boolean lastAndEmpty = segment == local.segments().last() && segment.size() == 0;
-            // What consumers have not been allowed to read yet must not go.
+            // Records above the high watermark must not be deleted.
             if (lastAndEmpty || endOf(segment) > log.highWatermark() || !goes.test(segment)) {
                 break;
             }
@@ -135,7 +135,7 @@ final class LogRetention {
         return next == null ? log.logEndOffset() : next.baseOffset();
     }
 
-    /** A question about a segment that may need its files. */
+    /** A predicate on a segment that may read its files. */
     @FunctionalInterface
     private interface SegmentPredicate {
         boolean test(LogSegment segment) throws IOException;

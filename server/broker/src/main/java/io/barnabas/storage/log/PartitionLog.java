@@ -74,7 +74,7 @@ public interface PartitionLog {
     /** Sets the high watermark, held between log start offset and log end offset. */
     void updateHighWatermark(long offset);
 
-    /** First offset an open transaction, or one above the high watermark, could still take back. */
+    /** The last stable offset. No record below it belongs to a transaction that is open or ends above the high watermark. */
     long lastStableOffset();
 
     /** Records that this leader epoch begins at the log's end, unless it is known already. */
@@ -166,7 +166,7 @@ public interface PartitionLog {
     /**
      * Begins to verify that a producer may begin a transaction here (KIP-890).
      *
-     * @param sequence of the first record that is to be written, -1 for a coordinator's
+     * @param sequence of the first record to write, -1 for a coordinator's
      * @return the guard that the append must pass after the coordinator has confirmed; null if the transaction is
      *     already open here
      */

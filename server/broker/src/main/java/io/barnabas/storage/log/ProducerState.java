@@ -46,7 +46,7 @@ final class ProducerState {
         return snapshots;
     }
 
-    /** The last of every producer, by its id. */
+    /** The last record of every producer, by producer id. */
     Map<Long, LastRecord> lastRecords() {
         Map<Long, LastRecord> last = new HashMap<>();
         for (ProducerStateEntry entry : manager.activeProducers()) {
@@ -57,7 +57,7 @@ final class ProducerState {
         return last;
     }
 
-    /** Takes note of a batch that is now in {@code segment}; a transaction it aborts goes into the index. */
+    /** Applies a batch that is now in {@code segment}. If it aborts a transaction, that is added to the transaction index. */
     void replay(RecordBatch batch, LogSegment segment) throws IOException {
         Optional<CompletedTxn> completed = manager.replay(batch);
         if (completed.isPresent()) {
@@ -77,7 +77,7 @@ final class ProducerState {
     }
 
     /**
-     * Makes the producers those of a log that ends at {@code endOffset}: from a snapshot, then from the batches.
+     * Rebuilds the producer state up to {@code endOffset}, from a snapshot and the batches after it.
      *
      * @throws io.barnabas.common.record.CorruptRecordException batches that are needed are damaged
      */

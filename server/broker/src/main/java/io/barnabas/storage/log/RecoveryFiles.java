@@ -16,14 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clears up the files of work that a crash interrupted.
+ * Cleans up the files of operations that a crash interrupted.
  *
  * <ul>
  *   <li>{@code .deleted}: the segment is out of the log; unlink the file.
- *   <li>{@code .cleaned}: a cleaner, or a split, was still writing; drop it, and with it every {@code .swap} at or
- * above
- *       the same offset, since a split is only valid as a whole.
- *   <li>{@code .swap}: the replacement was complete; the segments it replaces go, and it takes their place.
+ * <li>{@code .cleaned}: a cleaning or a split was still writing. Delete the file and every {@code .swap} file at or above its
+ * offset, because a split is only valid as a whole.
+ * <li>{@code .swap}: the replacement was complete. Delete the segments that it replaces, and rename it.
  * </ul>
  */
 final class RecoveryFiles {
@@ -38,7 +37,7 @@ final class RecoveryFiles {
         this.ident = ident;
     }
 
-    /** Clears up; returns the names that are left. */
+    /** Cleans up the directory, and returns the names of the remaining files. */
     List<String> settle() throws IOException {
         names = LogLoader.list(directory);
         if (names.stream().noneMatch(RecoveryFiles::isUnfinished)) {

@@ -1,6 +1,6 @@
 package io.barnabas.storage.log;
 
-/** The log was truncated, closed or given another policy while it was being cleaned: what was cleaned is of no use. */
+/** Thrown when a log is truncated, closed or given another cleanup policy during a cleaning. The cleaned segment is discarded. */
 public final class ReplacementAbortedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

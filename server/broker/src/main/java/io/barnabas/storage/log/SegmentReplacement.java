@@ -50,7 +50,7 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Does something that must not happen once the log was taken another way. */
+    /** Runs the action under the log's lock, or throws if the cleaning was aborted. */
     public void ifNotAborted(Runnable action) {
         log.lock.lock();
         try {
@@ -78,7 +78,7 @@ public final class SegmentReplacement implements AutoCloseable {
      * their files are deleted {@code file.delete.delay.ms} later.
      *
      * @param replaced what it was made from, the first with the same base offset
-     * @throws ReplacementAbortedException the log was taken another way; nothing has changed
+     * @throws ReplacementAbortedException if the cleaning was aborted; nothing has changed
      * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR: the disk is full, and nothing has changed; or
      *     it failed, and its log directory is offline
      */
@@ -167,7 +167,7 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
-    /** Ends the cleaning; a segment that took no place is deleted. */
+    /** Ends the cleaning, and deletes a new segment that has not replaced any others. */
     @Override
     public void close() throws IOException {
         log.lock.lock();

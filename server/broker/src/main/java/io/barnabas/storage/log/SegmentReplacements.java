@@ -44,7 +44,7 @@ public final class SegmentReplacements {
         }
     }
 
-    /** Makes the cleaning under way void, if there is one: it changes nothing in the log any more. */
+    /** Aborts the running cleaning, if there is one. It makes no further changes to the log. */
     public void abort() {
         SegmentReplacement running = current;
         if (running != null) {

@@ -426,12 +426,12 @@ public final class UnifiedLog implements PartitionLog {
         }
     }
 
-    /** Where the log cleaner exchanges segments. */
+    /** The interface through which the log cleaner replaces segments. */
     public SegmentReplacements replacements() {
         return replacements;
     }
 
-    /** The last of every active producer, by its id: compaction keeps the batches that hold it. */
+    /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */
     public Map<Long, LastRecord> lastRecordsOfActiveProducers() {
         state.lock.lock();
         try {
@@ -485,7 +485,9 @@ public final class UnifiedLog implements PartitionLog {
         flush.flush(offset);
     }
 
-    /** As {@link #flush()}, and a recovery needs nothing from before this point. For now and then: it writes a file. */
+    /**
+     * Like {@link #flush()}, and also writes a producer snapshot for the next recovery. Call it rarely, because it writes a file.
+     */
     void flushWithProducers() {
         flush.flushWithProducers();
     }

@@ -1,13 +1,12 @@
 /**
- * The log of a partition, on disk as Apache Kafka 3.9 lays it out: {@link io.barnabas.storage.log.LogManager} finds and
- * keeps the logs of a broker, {@link io.barnabas.storage.log.UnifiedLog} is one of them, and
- * {@link io.barnabas.storage.log.LogLoader} brings one back after a stop, clean or not.
+ * The log of a partition, in Apache Kafka 3.9's format on disk. {@link io.barnabas.storage.log.LogManager} manages the logs of a
+ * broker. {@link io.barnabas.storage.log.UnifiedLog} is one log, and {@link io.barnabas.storage.log.LogLoader} loads it after a
+ * clean or unclean shutdown.
  *
- * <p>Four smaller rooms lie below: {@code index} (the index files), {@code segment} (a {@code .log} with its indexes),
- * {@code epoch} (which leader wrote which offsets) and {@code checkpoint} (the small text files). They do not know this
- * one.
+ * <p>It builds on four subpackages: {@code index} (the index files), {@code segment} (a {@code .log} with its indexes),
+ * {@code epoch} (which leader wrote which offsets) and {@code checkpoint} (the small text files). They do not depend on this
+ * package.
  *
- * <p>Sockets, requests, replicas and ZooKeeper never enter. Threads do not either: periodic work runs on the scheduler
- * that is handed in, and the clock is handed in too.
+ * <p>The code does not use sockets, requests, replicas or ZooKeeper. The clock and the scheduler for periodic work are passed in.
  */
 package io.barnabas.storage.log;

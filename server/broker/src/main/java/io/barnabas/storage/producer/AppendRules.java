@@ -52,7 +52,7 @@ record AppendRules(TopicPartition topicPartition, ProducerStateEntry entry, long
         int sequence = batch.baseSequence();
         boolean nothingKnown = entry.producerEpoch() == RecordBatch.NO_PRODUCER_EPOCH;
         if (nothingKnown) {
-            // Retention may have removed all of the producer's records: any sequence number is a beginning.
+            // Retention may have removed all of the producer's records, so any sequence number is accepted.
             return;
         }
         if (batch.producerEpoch() != entry.producerEpoch()) {

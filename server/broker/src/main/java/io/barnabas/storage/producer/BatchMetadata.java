@@ -17,7 +17,7 @@ public record BatchMetadata(int lastSeq, long lastOffset, int offsetDelta, long 
         return Sequences.decrement(lastSeq, offsetDelta);
     }
 
-    /** Offset of its first record: what a duplicate is answered with. */
+    /** The offset of its first record. The response to a duplicate contains it. */
     public long firstOffset() {
         return lastOffset - offsetDelta;
     }

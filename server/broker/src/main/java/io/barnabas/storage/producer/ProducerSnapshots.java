@@ -34,7 +34,7 @@ public final class ProducerSnapshots {
     private final NavigableMap<Long, Path> files = new TreeMap<>();
     private Path directory;
 
-    /** Of the snapshot that no segment begins at; there is one at most. */
+    /** The offset of the snapshot that is not at a segment's base offset. There is at most one. */
     private long withinSegment = NONE;
 
     /** Lists the directory. */
@@ -100,7 +100,7 @@ public final class ProducerSnapshots {
         producers.truncateFullyAndStartAt(firstOffset);
     }
 
-    /** Writes a snapshot unless the log has not grown since the last one, or there is no room: a recovery reads more then. */
+    /** Writes a snapshot if the log has grown since the last one. If the disk is full, it writes none and recovery reads more. */
     public Optional<Path> take(ProducerStateManager producers, boolean sync) throws IOException {
         long offset = producers.mapEndOffset();
         withinSegment = offset == withinSegment ? NONE : withinSegment;
@@ -121,7 +121,7 @@ public final class ProducerSnapshots {
         return Optional.of(file);
     }
 
-    /** As {@link #take}, for a place where no segment begins; takes the place of the last one taken so. */
+    /** Like {@link #take}, for an offset inside a segment. It replaces the previous snapshot of this kind. */
     public void takeWithinSegment(ProducerStateManager producers) throws IOException {
         long before = withinSegment;
         if (take(producers, false).isPresent()) {

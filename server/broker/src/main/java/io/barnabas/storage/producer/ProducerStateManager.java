@@ -41,7 +41,7 @@ public final class ProducerStateManager {
         this(topicPartition, () -> producerIdExpirationMs);
     }
 
-    /** As the other one, where the setting may change. */
+    /** Like the other constructor, for a setting that may change. */
     public ProducerStateManager(TopicPartition topicPartition, IntSupplier producerIdExpirationMs) {
         this.topicPartition = topicPartition;
         this.producerIdExpirationMs = producerIdExpirationMs;
@@ -63,7 +63,7 @@ public final class ProducerStateManager {
      * Begins to verify that a producer may write here within its transaction (KIP-890), or continues a running
      * verification.
      *
-     * @param sequence of the first record that is to be written, -1 for a coordinator's
+     * @param sequence of the first record to write, -1 for a coordinator's
      * @return the guard that the append must pass after the coordinator has confirmed; null if the producer's
      *     transaction is open here, and no verification is necessary
      */
@@ -75,8 +75,8 @@ public final class ProducerStateManager {
     }
 
     /**
-     * A producer's batch was refused for the moment. Until it comes again, later ones are refused as well. They could be
-     * written otherwise if nothing is known of the producer.
+     * Records that a producer's batch was refused with a retriable error. Its later batches are refused until the retry arrives.
+     * Otherwise they could be written first if the producer is unknown.
      */
     public void awaitRetry(RecordBatch batch, long nowMs) {
         if (batch.hasProducerId()) {
@@ -155,10 +155,9 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Takes note of a batch that is in the log. Its offsets are those in its header.
+     * Applies a batch that is in the log, with the offsets in its header.
      *
-     * @return the transaction that the batch ended, if it is a marker that ends one; to be handed to {@link
-     *     #completeTxn}
+     * @return the transaction that the batch ended, if any. Pass it to {@link #completeTxn}
      */
     public Optional<CompletedTxn> replay(RecordBatch batch) {
         updateMapEndOffset(batch.nextOffset());
@@ -191,7 +190,7 @@ public final class ProducerStateManager {
     private Optional<CompletedTxn> replayMarker(RecordBatch batch) {
         EndTransactionMarker marker = batch.endTransactionMarker();
         if (marker == null) {
-            // Compaction emptied the batch, or the control record is of another kind: nothing about the producer in it.
+            // Compaction emptied the batch, or it is another kind of control record. It does not affect the producer.
             return Optional.empty();
         }
         ProducerStateEntry entry = producers.computeIfAbsent(batch.producerId(), ProducerStateEntry::new);
@@ -207,7 +206,7 @@ public final class ProducerStateManager {
                 : Optional.empty();
     }
 
-    /** The last stable offset that the log has once this transaction is completed: the abort index keeps it. */
+    /** The last stable offset after this transaction is completed. The transaction index stores it. */
     public long lastStableOffset(CompletedTxn completed) {
         return transactions.firstOffsetOfOthers(completed.producerId()).orElse(completed.lastOffset() + 1);
     }
@@ -248,7 +247,7 @@ public final class ProducerStateManager {
         return mapEndOffset;
     }
 
-    /** Sets it where batches without producers were appended, or skipped. */
+    /** Sets the replayed offset after batches without producers were appended or skipped. */
     public void updateMapEndOffset(long offset) {
         mapEndOffset = offset;
     }
@@ -288,7 +287,7 @@ public final class ProducerStateManager {
         mapEndOffset = offset;
     }
 
-    /** Records below were deleted: completed transactions there are of no interest any more. */
+    /** Forgets the completed transactions below the new log start offset. */
     public void onLogStartOffsetIncremented(long logStartOffset) {
         transactions.forgetCompletedBelow(logStartOffset);
         mapEndOffset = Math.max(mapEndOffset, logStartOffset);

@@ -4,7 +4,7 @@ import io.barnabas.common.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The producers of a partition whose right to begin a transaction is being verified, or was and is not used yet. */
+/** The producers of a partition whose verification is in progress, or has succeeded and is not used yet. */
 final class Verifications {
     private static final int HALF_OF_SEQUENCES = 1 << 30;
 

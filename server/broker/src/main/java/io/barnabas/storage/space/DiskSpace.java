@@ -54,7 +54,7 @@ public final class DiskSpace {
     }
 
     /**
-     * What the volume has, in bytes.
+     * The space of the volume, in bytes.
      *
      * @param usableBytes what this process may still write
      */
@@ -79,9 +79,9 @@ public final class DiskSpace {
     }
 
     /**
-     * Whether so many bytes may be appended; they then count as used.
+     * Whether this many bytes may be appended. If so, they count as used.
      *
-     * @param fromReserve true for what keeps the rest going
+     * @param fromReserve whether the write may use the reserve
      */
     public boolean admits(int bytes, boolean fromReserve) {
         if (full && !fromReserve) {
@@ -93,7 +93,7 @@ public final class DiskSpace {
         return fromReserve ? !exhausted : !full;
     }
 
-    /** Whether so many bytes could be written before even the reserve is used up; a question, which counts nothing. */
+    /** Whether this many bytes fit if the reserve may be used. They do not count as used. */
     public boolean hasRoomFor(long bytes) {
         try {
             long reserve = Math.min(wantedReserve, volume.totalBytes() / 10);

@@ -34,7 +34,7 @@ public final class NoSpace {
         return false;
     }
 
-    /** Whether it is the failure of an fsync: never a matter of room alone. */
+    /** Whether an fsync has failed. Such a failure never counts as only a full volume. */
     static boolean isForce(IOException failure) {
         Throwable each = failure;
         for (int i = 0; each != null && i < MAX_CAUSES; i++) {

@@ -15,10 +15,10 @@ import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 
 /**
- * Checks records that are to be appended by a leader: one batch of magic 2 with a valid checksum, sizes, counts,
- * offsets, time stamps and keys. It converts messages of older formats to such a batch first. Compressed records are
- * decompressed through one window and not kept. A batch is accepted as a whole or refused with an {@link ApiException}.
- * Its bytes change only after every check has passed.
+ * Checks records before a leader appends them: one batch of magic 2 with a valid checksum, sizes, counts, offsets, time stamps
+ * and keys. It converts messages of older formats to such a batch first. Compressed records are decompressed through one window
+ * and not kept. A batch is accepted as a whole or refused with an {@link ApiException}. Its bytes change only after every check
+ * has passed.
  *
  * <p>The checks do not depend on the offsets of the batch, so they run before the append is submitted to the
  * partition's owner. {@link ValidatedRecords#assignOffsets} does the remaining work.

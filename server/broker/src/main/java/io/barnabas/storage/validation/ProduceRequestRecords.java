@@ -62,7 +62,7 @@ public final class ProduceRequestRecords {
         return batch;
     }
 
-    /** Zeros, for example: what follows has a header, and no batch has such a size. */
+    /** Refuses bytes after the batch, such as zeros, whose header has an impossible size. */
     private static void throwIfCorruptBehind(MemoryRecords records, RecordBatch batch) {
         int end = batch.sizeInBytes();
         if (records.sizeInBytes() - end < RecordBatch.LOG_OVERHEAD) {

@@ -19,7 +19,7 @@ final class RecordChecks {
     private final boolean createTime;
     private final boolean wronglyStamped;
     private final long baseTimestamp;
-    /** The one timestamp of all records where the producer claims to be a broker. */
+    /** The timestamp of all records if the producer has marked the batch as LogAppendTime. */
     private final long stamp;
 
     private final long earliest;

@@ -272,7 +272,7 @@ class CoordinatorPartitionTest {
         assertEquals(List.of(500, 500), log.batches);
     }
 
-    /** The broker was paused; what its members sent meanwhile is read after the alarm has rung. */
+    /** The broker was paused. The requests that its members sent meanwhile are read only after the alarm has fired. */
     @Test
     void shouldHandleRequestsBeforeTimersAfterAPause() {
         // Given

@@ -6,7 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what it is told. Its records are names; a tombstone takes a name back. */
+/** A shard that records its calls. Its records are names, and a tombstone removes a name. */
 final class FakeShard implements CoordinatorShard {
     final CoordinatorTimer timer;
     final List<String> replayed = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What any version of Kafka has written about groups is understood. */
+/** Replays the group records that each version of Kafka has written. */
 class GroupReplayTest {
     private static final TopicPartition PARTITION = new TopicPartition("t1", 3);
 

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random lives of a group: members come, go, die, lose answers; appends fail or are never acknowledged; the coordinator
- * moves or crashes. After every event all promises hold, and once the trouble is over the group settles. {@code
- * -Dsimulation.seed=N} plays one seed again.
+ * Simulates a group with random events. Members join, leave, crash and lose responses. Appends fail or are never acknowledged.
+ * The coordinator moves or crashes. All invariants hold after every event, and the group becomes stable when the faults end.
+ * {@code -Dsimulation.seed=N} repeats one seed.
  */
 class GroupSimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 40);
@@ -108,7 +108,7 @@ class GroupSimulationTest {
                 case 98 -> {
                     group.runner.holdCommits = false;
                     group.crash();
-                    // Connections break: who waits for an answer asks again.
+                    // The connections break, so waiting members send their requests again.
                     members.forEach(SimulatedMember::giveUp);
                 }
                 default -> group.runner.run(shard -> shard.expireOffsets(group.runner.timer.nowMs));
@@ -120,7 +120,7 @@ class GroupSimulationTest {
             group.runner.settlePending(outcome);
         }
 
-        /** No more trouble: within a few timeouts every partition has one owner, in one generation. */
+        /** Ends the faults. Within a few time-outs, every partition must have one owner in one generation. */
         private void settle() {
             commitAll(Errors.NONE);
             group.runner.nextAppendError = null;

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every transition of a group, as a transcript: events, and what came of each. With {@code -Dtranscripts.write=true}
- * the transcripts are written anew from what happens now; read the difference before committing it.
+ * Checks every transition of a group against a transcript of events and their results. {@code -Dtranscripts.write=true} rewrites
+ * the transcripts from the current behaviour. Review the difference before you commit it.
  */
 class GroupTranscriptsTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/io/barnabas/coordinator/group");

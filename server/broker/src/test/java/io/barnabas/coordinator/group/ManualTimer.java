@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Timers that ring when the test says so. */
+/** Timers that the test fires. */
 public final class ManualTimer implements CoordinatorTimer {
     record Entry(String key, long dueMs, long sequence, LongFunction<CoordinatorResult> event) {}
 

@@ -69,7 +69,7 @@ public final class ShardRunner {
         shard.onUnloaded(error);
     }
 
-    /** The broker dies: nobody is answered. */
+    /** Simulates a crash of the broker. Waiting requests get no response. */
     void crash() {
         pending.clear();
         load();
@@ -109,7 +109,7 @@ public final class ShardRunner {
         }
     }
 
-    /** The high watermark catches up, or (not NONE) never will. */
+    /** With NONE, commits the pending records. With an error, fails their requests. */
     void settlePending(Errors outcome) {
         if (outcome == Errors.NONE) {
             committedEnd = log.size();
@@ -125,7 +125,7 @@ public final class ShardRunner {
         }
     }
 
-    /** Lets time pass, and timers ring. */
+    /** Advances the time and fires the timers that are due. */
     public void waitMs(long ms) {
         long until = timer.nowMs + ms;
         for (var due = timer.takeDue(until); due.isPresent(); due = timer.takeDue(until)) {
@@ -134,7 +134,7 @@ public final class ShardRunner {
         timer.nowMs = until;
     }
 
-    /** Through bytes, as the log would give it back. */
+    /** Serializes and parses the record, as a write and a read of the log would. */
     private static CoordinatorRecord copy(CoordinatorRecord record) {
         ApiMessage key = copy(record.key(), GroupRecords.newKey(record.keyVersion()), record.keyVersion());
         if (record.isTombstone()) {

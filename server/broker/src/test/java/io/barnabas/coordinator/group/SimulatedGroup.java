@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** A group under simulation: everything that was ever promised about it, and whether it still holds. */
+/** A simulated group. It records the coordinator's responses and checks the invariants. */
 final class SimulatedGroup {
     static final String ID = "g";
     static final int PARTITIONS = 7;
@@ -45,9 +45,9 @@ final class SimulatedGroup {
     final ShardRunner runner =
             new ShardRunner(new GroupConfig(1, 6_000, 60_000, 3_000, 100, Long.MAX_VALUE / 2, 4_096));
     private final List<Asked> open = new ArrayList<>();
-    /** By generation, then by partition: who was told that it owns it. */
+    /** The member that was assigned each partition, by generation and partition. */
     private final Map<Integer, Map<Integer, String>> owners = new HashMap<>();
-    /** By partition, the offsets that a fetch may tell: the newest acknowledged, and what was sent since. */
+    /** The offsets that a fetch may return, by partition: the newest acknowledged one and those sent since. */
     private final Map<Integer, TreeSet<Long>> possible = new HashMap<>();
 
     private long offset;
@@ -72,7 +72,7 @@ final class SimulatedGroup {
         newestGeneration = newestWritten;
     }
 
-    /** The broker dies: nobody is answered, ever. */
+    /** Simulates a crash of the broker. Waiting requests never get a response. */
     void crash() {
         runner.crash();
         open.clear();
@@ -122,7 +122,7 @@ final class SimulatedGroup {
         checkOffsets();
         DescribedGroup group = describe();
         if (group.groupState().equals("Dead")) {
-            // Whoever comes next starts to count anew.
+            // A new group with this id starts its generations again.
             newestGeneration = 0;
             newestWritten = 0;
             owners.clear();
@@ -165,7 +165,7 @@ final class SimulatedGroup {
         return described[0];
     }
 
-    /** Who may still be waited for, and nothing else, has a timer. */
+    /** Checks that timers exist exactly for what the group can still wait for. */
     private void checkTimers(DescribedGroup group) {
         Set<String> timers = new TreeSet<>(runner.timer.entries.keySet());
         String state = group.groupState();
@@ -178,7 +178,7 @@ final class SimulatedGroup {
                 assertTrue(hasSession, "session of " + member.memberId());
             }
         }
-        // What is left are sessions of ids that were given out: at most the session timeout away.
+        // The remaining timers belong to pending member ids, and are due within the session time-out.
         for (String left : timers) {
             assertTrue(left.startsWith("session 1 " + ID), left);
             assertTrue(runner.timer.entries.get(left).dueMs() <= runner.timer.nowMs + 10_000, left);

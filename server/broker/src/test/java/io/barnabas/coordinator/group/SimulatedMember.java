@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A consumer as clients write them, whose answers can get lost and which can die at any time. */
+/** A simulated consumer. It can lose responses and crash at any time. */
 final class SimulatedMember {
     enum Step {
         OUT,
@@ -46,7 +46,7 @@ final class SimulatedMember {
     String memberId = "";
     int generation = -1;
     List<Integer> owned = List.of();
-    /** Answers to earlier lives and to requests given up on are not heard. */
+    /** Used to ignore the responses to an earlier process and to abandoned requests. */
     private int life;
 
     private List<String> membersToAssign = List.of();
@@ -69,13 +69,13 @@ final class SimulatedMember {
         }
     }
 
-    /** The process dies; another takes its place, with the instance id as its only memory. */
+    /** Restarts the process. The new one keeps only the instance id. */
     void die() {
         forget();
         memberId = "";
     }
 
-    /** The client hears nothing any more of what it asked, and starts over with its id. */
+    /** Abandons the open requests, and starts again with the same member id. */
     void giveUp() {
         forget();
     }

@@ -32,8 +32,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Plays a transcript's events on a shard and says what comes of each: answers, records, timers. The test resources'
- * README.md has the language.
+ * Runs a transcript's events on a shard and returns their results: responses, records and timers. README.md in the test resources
+ * describes the syntax.
  */
 final class TranscriptPlayer {
     private final List<String> outcome = new ArrayList<>();
@@ -50,7 +50,7 @@ final class TranscriptPlayer {
                 (int) words.number("max-metadata", 4_096));
     }
 
-    /** What comes of the event, one line for each thing. */
+    /** Runs the event and returns one line for each result. */
     List<String> play(String line) {
         outcome.clear();
         Map<String, ManualTimer.Entry> timersBefore = new HashMap<>(runner.timer.entries);

@@ -8,7 +8,7 @@ final class ModelPartition {
     /** A transaction: one of a producer's session. */
     static final class Transaction {
         final String name;
-        /** How it ended wherever it ended; null while it is open everywhere. */
+        /** Whether it was committed in the partitions where it has ended; null while it is open in all. */
         Boolean committed;
         /** What its producer was told; null for nothing. */
         Boolean told;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The coordinator dies, in every state that a transaction can be in; another one goes on from what was written. */
+/** Fails the coordinator in every state of a transaction. The next coordinator continues from the log. */
 class TransactionFailoverTest {
     private static final ProducerIdAndEpoch FIRST = producer(100, 0);
 
@@ -80,7 +80,7 @@ class TransactionFailoverTest {
             each.written(each.sent.get(0).marker(), partitions("t-0"));
             // When
             each.failOver(false);
-            // Then: a marker twice does no harm, one less would
+            // Then: all markers are sent again, because a duplicate is harmless and a missing one is not
             assertEquals(
                     List.of(new TransactionWorld.Sent(
                             new TransactionMarker("a", FIRST, commit, 1), partitions("t-0", "t-1"))),

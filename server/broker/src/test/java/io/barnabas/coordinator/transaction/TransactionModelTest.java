@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /**
- * Producers, some of them fenced, over coordinators that die, logs that refuse, commits that take their time and markers
- * that arrive late, twice or never: whatever the order, a transaction ends the same way everywhere, as its producer was
- * told, and once all is calm none is left open.
+ * Runs producers, some of them fenced, against random faults: coordinator crashes, failed appends, slow commits, and late,
+ * duplicate or lost markers. In any order of events, a transaction ends the same way in all partitions, and as its producer was
+ * told. None stays open after the faults end.
  */
 class TransactionModelTest {
     private static final int SEEDS = 1_500;
@@ -101,7 +101,7 @@ class TransactionModelTest {
             world.sent.clear();
         }
 
-        /** One of the markers arrives; the coordinator may hear of it, and it may come again. */
+        /** Delivers one marker. The coordinator may get the response, and the marker may be delivered again. */
         private void deliver(boolean heard) {
             if (inFlight.isEmpty()) {
                 return;
@@ -183,7 +183,7 @@ class TransactionModelTest {
                         "NOT_COORDINATOR",
                         "refused NOT_COORDINATOR",
                         "refused COORDINATOR_LOAD_IN_PROGRESS" -> {
-                    // Asked again later; whoever has no id yet gives up.
+                    // The producer retries later. A producer without an id gives up.
                     session.over = session.producer == null;
                 }
                 default -> onId(session, answer);

@@ -18,8 +18,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * A partition of {@code __transaction_state} in memory, with the runtime that brokers use: its log keeps bytes, its high
- * watermark stands still when it is told to, its appends can fail, its coordinator can die.
+ * A partition of {@code __transaction_state} in memory, with the brokers' runtime. Its log stores bytes. The test can hold the
+ * high watermark, fail appends and crash the coordinator.
  */
 final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     static final int COMMIT_TIMEOUT_MS = 30_000;
@@ -96,7 +96,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         partition.onLoaded(epoch);
     }
 
-    /** The coordinator dies, and the next one has what was committed, or all that was written. */
+    /** Crashes the coordinator. The next one loads the committed records, and optionally the uncommitted ones. */
     void failOver(boolean keepUncommitted) {
         if (!keepUncommitted) {
             log.subList((int) highWatermark, log.size()).clear();
@@ -117,7 +117,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         partition.onHighWatermark();
     }
 
-    /** Time passes; timers ring in between. */
+    /** Advances the time and fires the timers that are due. */
     void waitMs(long ms) {
         long until = nowMs + ms;
         while (alarmMs <= until) {
@@ -138,7 +138,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         return value == null ? null : Arrays.copyOfRange(value.array(), value.position(), value.limit());
     }
 
-    /** What the newest record says, by the reader of the loader. */
+    /** The newest record, parsed as the loader does. */
     TransactionMetadata lastRecord() {
         Bytes last = log.get(log.size() - 1);
         CoordinatorRecord record = SERDE.read(last.key(), last.value());
@@ -153,7 +153,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         return shard;
     }
 
-    /** Asks the shard; returns the answer, now or, in the reference, later. */
+    /** Runs an event of the shard. The returned reference gets the answer, now or later. */
     private AtomicReference<String> ask(BiFunction<TransactionShard, Consumer<String>, CoordinatorResult> event) {
         AtomicReference<String> answer = new AtomicReference<>(WAITING);
         Consumer<String> reply = said -> {

@@ -61,8 +61,7 @@ class BrokerSecretsTest {
                 List.of("", "s", "fifteen letters", "sixteen letters!", "p\u00e4ssw\u00f6rd \ud83d\udd11")) {
             // When
             String stored = encrypt(secrets(settings), secret);
-            // Then
-            // Short ones can be there by chance.
+            // Then: a short secret can occur in the encrypted text by chance.
             assertTrue(secret.length() < 10 || !stored.contains(secret), stored);
             // A later change of the algorithms does not matter.
             assertEquals(

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The way to the controller, and the in-sync sets that take it. */
+/** Tests the link to the controller, and the AlterPartition requests that use it. */
 class LinkToControllerTest {
     private static final InterBrokerProtocol LATEST = InterBrokerProtocol.parse("3.9");
     private static final Uuid T = new Uuid(1, 1);
@@ -242,11 +242,11 @@ class LinkToControllerTest {
             advance(50);
         }
         FakeLinks.Sent again = sent();
-        // The second is not spoken of.
+        // The response omits the second partition.
         again.answer(answerTo((AlterPartitionRequestData) again.request(), Errors.NONE));
         links.loop.run();
         assertEquals(List.of("0 NONE [1, 2]"), verdicts);
-        // Meanwhile something newer is wanted of it.
+        // A newer proposal for the second partition arrives meanwhile.
         propose(manager, 1, T, 1);
         links.loop.run();
         assertEquals("1 OPERATION_NOT_ATTEMPTED", verdicts.get(1));

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Seeded histories of leaders over three replicas on real disks: whoever led when, whatever followers had copied, lost or
- * restarted with, in the end every log is the last leader's, byte for byte.
+ * Runs seeded histories of leader changes over three replicas on real disks. Followers copy, lose records and restart. In the end
+ * every log must equal the last leader's, byte for byte.
  */
 class DivergingReplicasTest {
     private static final int SEEDS = Integer.getInteger("barnabas.replication.seeds", 60);
@@ -29,7 +29,7 @@ class DivergingReplicasTest {
     @TempDir
     Path root;
 
-    /** Anybody may lead, as with unclean elections, and a kill may take the unflushed tail. */
+    /** Any replica may lead, as with unclean elections, and a kill may lose the unflushed tail. */
     @Test
     void shouldEndWithTheLeadersLogWhoeverLed() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -45,7 +45,7 @@ class DivergingReplicasTest {
         }
     }
 
-    /** All replicas are in sync and disks keep their word: what was below the high watermark stays for ever. */
+    /** All replicas are in sync and disks lose nothing, so records below the high watermark must never be lost. */
     @Test
     void shouldNeverLoseWhatIsCommitted() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -163,7 +163,7 @@ class DivergingReplicasTest {
             }
         }
 
-        /** Everybody is in sync: what all three have is committed, once the leader has its own epoch on all. */
+        /** All replicas are in sync. Records on all three are committed once the leader's epoch is on all of them. */
         private void commit() {
             long lowest = Long.MAX_VALUE;
             for (ReplicatedLog replica : replicas) {

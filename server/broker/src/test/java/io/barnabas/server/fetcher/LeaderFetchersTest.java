@@ -27,7 +27,7 @@ import io.barnabas.server.link.LinkException.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Conversations with a leader: sessions, errors, pauses, changes of roles and addresses. */
+/** Tests the exchanges with a leader: sessions, errors, pauses, and changes of roles and addresses. */
 class LeaderFetchersTest {
     private FetcherFixture broker = new FetcherFixture();
 

@@ -86,7 +86,7 @@ final class ReplicatedLog {
         start();
     }
 
-    /** Killed: whatever was not flushed may be gone, from any byte on. */
+    /** Kills and restarts the broker. Unflushed data may be lost from any byte on. */
     void killAndRestart(Random random) {
         broker.fetchers.close();
         manager.checkpointHighWatermarks();
@@ -97,14 +97,13 @@ final class ReplicatedLog {
         try {
             Path file = active.logFile();
             long size = Files.size(file);
-            // A lost tail of the active segment only: older ones are flushed when they are rolled, in the test at
-            // least.
+            // Only the active segment loses its tail. In this test, older segments are flushed when they are rolled.
             if (recoveryPoint <= active.baseOffset() && size > 0) {
                 try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                     channel.truncate(random.nextLong(size + 1));
                 }
             }
-            // A lock is the process's: it goes with it.
+            // A killed process releases its locks.
             manager.logDirs().forEach(dir -> {
                 try {
                     dir.close();
@@ -126,7 +125,7 @@ final class ReplicatedLog {
     void lead(int epoch) {
         broker.fetchers.unfollow(TP);
         broker.loop.run();
-        // In sync with somebody who never fetches: the watermark moves when the test says so.
+        // The other in-sync replica never fetches, so only the test moves the high watermark.
         replica.partition.makeLeader(
                 new LeaderAndIsrState(0, FetcherFixture.BROKER, epoch, epoch, List.of(1, 99), List.of(1, 99)),
                 replica.log);

@@ -24,7 +24,7 @@ import io.barnabas.server.link.LinkException.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a follower gives up when its log and its leader's part. */
+/** Tests how a follower truncates its log when it diverges from the leader's. */
 class TruncationTest {
     private FetcherFixture broker = new FetcherFixture();
 
@@ -71,7 +71,7 @@ class TruncationTest {
         assertEquals(1, replica.log.logEndOffset());
     }
 
-    /** The log is empty or of an old format: only what is committed is sure to be the leader's too. */
+    /** The log is empty or has an old format, so only committed records are certain to match the leader's. */
     @Test
     void shouldBeginAtTheWatermarkWithoutLeaderEpochs() {
         // Given

@@ -41,7 +41,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.Test;
 
-/** Requests to the controller, and how orders of one that is not any more are refused. */
+/** Tests requests to the controller, and the refusal of requests from a former controller. */
 class ControllerHandlersTest {
     private static final Uuid T = new Uuid(3, 4);
 
@@ -74,7 +74,7 @@ class ControllerHandlersTest {
                                     handler(ApiKeys.ALLOCATE_PRODUCER_IDS, controller),
                                     new AllocateProducerIdsRequestData())
                             .failure());
-            // Apache's brokers look for the next controller after this one alone.
+            // Apache's brokers look for the next controller only after this error.
             assertEquals(
                     Errors.STALE_CONTROLLER_EPOCH,
                     new FakeContext(ApiKeys.CONTROLLED_SHUTDOWN, 3)

@@ -116,7 +116,7 @@ class DelegationTokenHandlersTest {
                                     ? new ExpireDelegationTokenRequestData()
                                     : description();
             context.handledBy(handler, request);
-            // CreateDelegationToken names the principals in its error response, and so makes it itself.
+            // CreateDelegationToken builds its own error response, because that names the principals.
             Errors error = context.response instanceof CreateDelegationTokenResponseData response
                     ? Errors.forCode(response.errorCode())
                     : context.failure();

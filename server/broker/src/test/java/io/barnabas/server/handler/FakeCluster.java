@@ -149,7 +149,7 @@ final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAllocator 
         return CompletableFuture.failedFuture(new ApiException(error, message));
     }
 
-    /** What the controller sends when partitions [from, to) become led. */
+    /** Sends the controller's requests that give the partitions [from, to) a leader. */
     void lead(String topic, int from, int to) {
         LeaderAndIsrTopicState roles =
                 new LeaderAndIsrTopicState().setTopicName(topic).setTopicId(topicIds.get(topic));

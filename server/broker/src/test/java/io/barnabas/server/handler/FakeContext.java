@@ -115,7 +115,7 @@ public final class FakeContext implements RequestContext {
         return this;
     }
 
-    /** Waits for the answer: a partition that another thread has a turn with answers on that thread. */
+    /** Waits for the response. It comes from another thread if that thread is running the partition's events. */
     FakeContext awaited() {
         try {
             assertTrue(answered.await(10, TimeUnit.SECONDS), "no answer");

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A controller that is asked and says what the test has put in. */
+/** A controller that returns the responses that the test has set. */
 class FakeController implements Controller {
     static final FakeController ACTIVE = new FakeController(true);
 
@@ -42,7 +42,7 @@ class FakeController implements Controller {
 
     @Override
     public CompletableFuture<ControlledShutdownResponseData> controlledShutdown(ControlledShutdownRequestData request) {
-        // As a controller that resigns while it is asked.
+        // Behaves like a controller that resigns during the request.
         return CompletableFuture.completedFuture(
                 new ControlledShutdownResponseData().setErrorCode(Errors.NOT_CONTROLLER.code()));
     }

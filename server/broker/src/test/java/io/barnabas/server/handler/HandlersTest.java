@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the other handlers answer to requests that Apache's clients of today do not send. */
+/** Tests the other handlers with requests that Apache's current clients do not send. */
 class HandlersTest {
     private TestBroker broker;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -287,7 +287,7 @@ class HandlersTest {
                 "Found multiple entries for this topic.",
                 response.topics().get(0).errorMessage());
         assertEquals(Errors.INVALID_REQUEST.code(), response.topics().get(2).errorCode());
-        // With no time to wait for leaders there can only be a time-out, or luck.
+        // Without time to wait for leaders, the request times out unless they are elected at once.
         Errors once = Errors.forCode(response.topics().get(1).errorCode());
         assertTrue(once == Errors.REQUEST_TIMED_OUT || once == Errors.NONE, once.name());
     }
@@ -408,7 +408,7 @@ class HandlersTest {
                 alter(4, "7").errorMessage());
     }
 
-    /** What Apache's kafka-topics.sh prints of a topic's settings depends on it. */
+    /** The output of Apache's kafka-topics.sh depends on this order. */
     @Test
     void shouldDescribeATopicsSettingsInApachesOrder() {
         // Given

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The controller's orders to a whole broker over a real connection, in every version there is. */
+/** Sends every version of the controller's requests to a whole broker over a real connection. */
 class OrdersOverTheWireTest {
     private static final int PATIENCE_MS = 20_000;
     private static final int CONTROLLER_EPOCH = 1_000;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a request without permission must not change or reveal. {@link PermissionMatrixTest} compares the errors. */
+/** Checks that a request without permission changes and reveals nothing. {@link PermissionMatrixTest} compares the errors. */
 class PermissionEffectsTest {
     private TestBroker broker;
 

@@ -15,7 +15,7 @@ import org.apache.kafka.common.acl.AclBinding;
  * the topics t and hidden exist, and the group g can be created.
  */
 public final class PermissionMatrix {
-    /** In the order in which they ask: the first that may delete the group finds it. */
+    /** In the order of their requests. The group still exists for the first client that may delete it. */
     public static final List<String> CLIENTS = List.of(
             "nobody",
             "topic_Read",

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records of transactions on their way into a log, with a coordinator that answers when the test says so. */
+/** Tests the verification of transactional records, with a coordinator whose responses the test controls. */
 class ProduceVerificationTest {
     private static final int PRODUCER = 42;
 

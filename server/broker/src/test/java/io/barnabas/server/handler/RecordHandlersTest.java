@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Produce, Fetch and ListOffsets answer to requests that Apache's clients of today do not send. */
+/** Tests Produce, Fetch and ListOffsets with requests that Apache's current clients do not send. */
 class RecordHandlersTest {
     private TestBroker broker;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();

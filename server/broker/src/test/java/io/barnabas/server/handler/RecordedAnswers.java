@@ -20,7 +20,7 @@ final class RecordedAnswers {
     private static final List<String> NAMES =
             List.of("name", "topic", "topicName", "resourceName", "groupId", "key", "transactionalId");
 
-    /** Lists whose absence is told. */
+    /** The lists that the notation mentions even when they are empty. */
     private static final Set<String> COUNTED =
             Set.of("topics", "partitions", "results", "groups", "resources", "transactionStates", "tokens", "entries");
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records on their way into a topic with validation, and a schema registry that answers when the test says so. */
+/** Tests the schema validation of produced records, with a registry whose responses the test controls. */
 class SchemaValidationTest {
     private static final int KNOWN = 1;
     private static final int NEW = 2;

@@ -53,7 +53,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** A whole broker on a free port, but for ZooKeeper: real sockets, handlers, partitions and logs. */
+/** A whole broker on a free port, with real sockets, handlers, partitions and logs. Only ZooKeeper is a fake. */
 final class TestBroker implements AutoCloseable {
     static final String CLUSTER_ID = "a-test-cluster-id-here";
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What brokers and administrators ask about transactions in partitions, over real logs. */
+/** Tests the requests of brokers and administrators about transactions in partitions, with real logs. */
 class TransactionHandlersTest {
     private TestBroker broker;
 

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A socket server with rude clients, and a producer beside them that has to be served all the time. */
+/** A socket server with hostile clients, and a normal producer that must be served all the time. */
 final class AttackedBroker implements AutoCloseable {
     static final int MAX_REQUEST_BYTES = 100 * 1024 * 1024;
-    /** Generous: a full collection of the test's own making can fall into it. */
+    /** Generous, because the test itself triggers full garbage collections. */
     private static final long MAX_ANSWER_MS = 2_500;
 
     final SocketServer server;
@@ -55,7 +55,7 @@ final class AttackedBroker implements AutoCloseable {
         assertEquals(rudeConnections + 1, server.connectionCount());
     }
 
-    /** Fails if the producer had to wait, or if the rude clients hold much memory. */
+    /** Fails if the producer had to wait, or if the hostile clients hold much memory. */
     void assertHarmless(String attack) {
         producer.assertServed(MAX_ANSWER_MS);
         memory.assertBounded(attack + " over " + protocol, server.connectionCount());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** Requests that claim to be larger than they are, or that are as large as they can be. Every listener decodes them alike. */
 @Timeout(120)
 class HostileRequestsTest {
-    /** Passes five times as fast, because a request may stall for some seconds. */
+    /** A clock that runs five times as fast, because a request may stall for some seconds. */
     private static final Time FAST = new Time() {
         private final long startNs = System.nanoTime();
 
@@ -130,7 +130,7 @@ class HostileRequestsTest {
                         // When
                         client.trySend(request(api, version, body));
                         client.socket.shutdownOutput();
-                        // Then: whether it could be read after all or not, the connection is at its end.
+                        // Then: the connection is closed, whether or not the request could be parsed.
                         assertTrue(client.isClosedByServer(), api + " " + version);
                         sent++;
                     } catch (IOException e) {

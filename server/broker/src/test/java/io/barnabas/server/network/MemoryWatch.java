@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** What the server under test holds, in direct memory and on the heap, and what its network threads allocate. */
+/** Measures the direct and heap memory of the server under test, and the allocations of its network threads. */
 final class MemoryWatch {
     private static final long MAX_BYTES = 16L * 1024 * 1024;
     private static final long MAX_CONNECTION_BYTES = 8 * 1024;
@@ -38,7 +38,7 @@ final class MemoryWatch {
                 .filter(pool -> pool.getName().equals("direct"))
                 .mapToLong(BufferPoolMXBean::getMemoryUsed)
                 .sum();
-        // A full collection: what is left is held.
+        // After a full collection, only memory in use remains.
         System.gc();
         return direct
                 + Runtime.getRuntime().totalMemory()

@@ -48,7 +48,7 @@ class NettyBrokerLinksTest {
     private final NettyBrokerLinks links =
             new NettyBrokerLinks(1, 2_000, refused::add, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT);
 
-    /** What became of a request. */
+    /** The result of a request. */
     private record Outcome(ApiMessage response, Runnable release, LinkException failure) {
         Cause why() {
             assertNotNull(failure, "it was answered: " + response);
@@ -242,7 +242,7 @@ class NettyBrokerLinksTest {
                 Outcomes outcomes = new Outcomes();
                 ask(link, outcomes, PATIENCE_MS);
                 if (i == nonsense.size() - 1) {
-                    // A good answer, then bytes that nobody asked for: they spoil what is asked next, if anything.
+                    // A valid response with extra bytes after it. They can only affect the next request.
                     assertNull(outcomes.next().failure());
                 } else {
                     assertEquals(Cause.MALFORMED, outcomes.next().why(), "case " + i);

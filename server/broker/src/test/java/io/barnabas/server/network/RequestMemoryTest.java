@@ -147,7 +147,7 @@ class RequestMemoryTest {
             granted = true;
         }
 
-        /** Takes a little more if it may; true when the upload is whole. */
+        /** Reserves more memory if it can. Returns true when the upload is complete. */
         boolean step(int bytes) {
             if (refused > 0 && !granted) {
                 return false;

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What a peer can do before it has said who it is costs one connection and bounded memory, while a producer beside it
- * keeps being answered. Real sockets.
+ * Checks on real sockets that an unauthenticated peer costs one connection and bounded memory, and that a normal producer is
+ * still served.
  */
 @Timeout(120)
 @ParameterizedClass

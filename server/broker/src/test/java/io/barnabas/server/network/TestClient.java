@@ -24,7 +24,7 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A blocking client that can be rude: it sends whatever bytes it is given. */
+/** A blocking client that sends any bytes, including invalid ones. */
 final class TestClient implements AutoCloseable {
     static final short METADATA_VERSION = 12;
     static final short PRODUCE_VERSION = 9;
@@ -119,7 +119,7 @@ final class TestClient implements AutoCloseable {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException closedByServer) {
-            // What the test is about.
+            // The tests expect the server to close the connection.
         }
     }
 
@@ -157,7 +157,7 @@ final class TestClient implements AutoCloseable {
         byte[] ignored = new byte[8192];
         try {
             while (socket.getInputStream().read(ignored) >= 0) {
-                // Responses to what came before.
+                // Discards the responses to earlier requests.
             }
             return true;
         } catch (EOFException | SocketException reset) {

@@ -6,10 +6,10 @@ import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import java.util.concurrent.locks.LockSupport;
 
-/** Produces 16 KiB after 16 KiB beside the rude ones, and notes how long the slowest answer took. */
+/** Produces 16 KiB at a time next to the hostile clients, and records the slowest response time. */
 final class WellBehavedClient implements AutoCloseable, Runnable {
     private static final int RECORD_BYTES = 16 * 1024;
-    /** A moderate rate: what its own requests allocate must not drown what the rude ones do. */
+    /** Keeps the rate moderate, so that its allocations do not hide those of the hostile clients. */
     private static final long PAUSE_NS = 1_000_000;
 
     private final TestClient client;

@@ -46,7 +46,7 @@ class FetchSessionsTest {
         assertEquals(FetchContext.Kind.INCREMENTAL, same.kind());
         assertEquals(List.of(0, 1), indexes(same));
 
-        // When / Then: changes are changes to what is remembered
+        // When / Then: an incremental request changes the session's partitions
         FetchRequestData change = request(id, 2, 2);
         change.forgottenTopicsData().add(new ForgottenTopic().setTopic("orders").setPartitions(List.of(0)));
         assertEquals(List.of(1, 2), indexes(sessions.contextOf(change, BY_NAME)));

@@ -93,7 +93,7 @@ public final class ManualLoop extends AbstractExecutorService implements Schedul
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
-        // What comes back for ever is the test's to call.
+        // The test itself calls periodic tasks.
         return new Timed(task, Long.MAX_VALUE);
     }
 

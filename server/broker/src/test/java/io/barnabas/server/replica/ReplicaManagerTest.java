@@ -391,7 +391,7 @@ class ReplicaManagerTest {
         assertEquals(0, broker.manager.waitingRequests("orders", 0));
     }
 
-    /** A wait of weeks whose client went after a minute must not be kept. */
+    /** A fetch with a wait of weeks must be dropped when its client disconnects after a minute. */
     @Test
     void shouldForgetAFetchWhoseClientIsGone() {
         // Given
@@ -440,7 +440,7 @@ class ReplicaManagerTest {
         assertEquals(List.of(false, true, false), fetch.withRecords());
     }
 
-    /** A client that gets only the beginning of a batch fails: it takes the record for one that is too large. */
+    /** A client that gets only the beginning of a batch reports a record that is too large, and fails. */
     @Test
     void shouldReturnNoRecordsWhenTheBytesLeftCutTheFirstBatchOfAPartition() {
         // Given

@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is told of roles: the fetchers, in order. */
+/** Checks that the fetchers are notified of role changes, in order. */
 class RolesTest {
     private final ReplicaFixture broker = new ReplicaFixture();
 

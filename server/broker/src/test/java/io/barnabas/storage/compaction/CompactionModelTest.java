@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Random logs, appended to and cleaned in turns, against what a reader of the whole log would have kept. */
+/** Appends to random logs and cleans them in turns. Compares the result with what a reader of the whole log would keep. */
 class CompactionModelTest {
     private static final int RUNS = 150;
 
@@ -89,7 +89,7 @@ class CompactionModelTest {
             log.endTransaction(producer, committed);
         }
 
-        /** What may be cleaned ends below the first open transaction, and not always there. */
+        /** Cleans up to the first open transaction, or up to a random earlier batch. */
         private void clean() {
             long stable = Math.min(log.end, log.firstOpen());
             long limit = stable;
@@ -124,7 +124,7 @@ class CompactionModelTest {
                     .toList();
         }
 
-        /** Offsets, times and values are those appended; they go up; checksums fit. */
+        /** Checks that offsets, times and values are those appended, that offsets increase, and that checksums match. */
         private void sane() {
             long last = -1;
             for (RecordBatch batch : log.batches) {
@@ -151,7 +151,7 @@ class CompactionModelTest {
                             () -> where + ": " + seen + " twice in " + log.records() + log.batches + log.aborted));
         }
 
-        /** Keys with a value; what was deleted is in the map with -1 or not at all, so it is left out. */
+        /** The newest offset of each key that has a value. Deleted keys are left out. */
         private static Map<String, Long> newest(CompactedLog log, long limit) {
             Map<String, Long> newest = new TreeMap<>();
             committed(log.batches, log.aborted, limit).forEach((offset, seen) -> {
@@ -164,7 +164,7 @@ class CompactionModelTest {
             return newest;
         }
 
-        /** As a consumer filters: by the index of aborted transactions, from the first of them to its marker. */
+        /** Filters like a consumer: it skips each aborted transaction from its first offset to its marker. */
         private static Map<Long, Seen> committed(List<RecordBatch> batches, List<AbortedTxn> aborted, long limit) {
             Map<Long, Seen> found = new TreeMap<>();
             List<AbortedTxn> ahead = new ArrayList<>(aborted);

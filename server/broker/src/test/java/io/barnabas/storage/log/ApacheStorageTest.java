@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of ours in the hands of Apache Kafka's own storage classes, and the other way round. */
+/** Checks that Apache Kafka's storage classes read our files, and that ours read theirs. */
 class ApacheStorageTest {
     private static final Map<String, String> CONFIG =
             Map.of("segment.bytes", "20000", "index.interval.bytes", "300", "segment.index.bytes", "100000");

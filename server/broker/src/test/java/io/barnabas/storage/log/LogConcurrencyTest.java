@@ -96,7 +96,7 @@ class LogConcurrencyTest {
         // Given
         LogFixture fixture = new LogFixture(root);
         UnifiedLog log = fixture.create(Map.of());
-        // So many that the place of the one that is read must be looked up in the file.
+        // Enough batches that the read must look up its position in the file.
         for (int i = 0; i < 50; i++) {
             fixture.append(log, 1, 100);
         }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a broker sees of logs while some are still being loaded. */
+/** Tests access to logs while some are still being loaded. */
 @Timeout(60)
 class LogLoadingTest {
     private static final TopicPartition READY = new TopicPartition("a-ready", 0);

@@ -141,7 +141,7 @@ class SegmentReplacementTest {
         }
     }
 
-    /** The newest committed offset of every key, and that offsets only go up. */
+    /** Returns the newest committed offset of every key, and checks that offsets increase. */
     private static Map<String, Long> newest(UnifiedLog log) throws IOException {
         Map<String, Long> newest = new LinkedHashMap<>();
         long next = 0;
@@ -176,8 +176,7 @@ class SegmentReplacementTest {
     /** Windows cannot rename a directory while a file in it is open. */
     @Test
     void shouldCloseEveryFileBeforeTheDirectoryIsRenamed() throws IOException {
-        // Given a log with its segments, with segments that wait for their deletion, and with a new one that is being
-        // written
+        // Given a log with current segments, segments that wait for deletion, and a new one that is being written
         Path openFiles = Path.of("/proc/self/fd");
         assumeTrue(Files.isDirectory(openFiles), "This system does not list the open files");
         Setup setup = new Setup(root);

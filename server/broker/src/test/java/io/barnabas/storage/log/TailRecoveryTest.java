@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A recovery point in the middle of a segment: what lies below it is not read, what lies above it is checked. */
+/** Tests a recovery point in the middle of a segment. Recovery checks the batches above it and does not read those below. */
 class TailRecoveryTest {
     private static final Map<String, String> CONFIG = Map.of("index.interval.bytes", "400");
     private static final String SEGMENT = "00000000000000000000";
@@ -73,7 +73,7 @@ class TailRecoveryTest {
                 new LogLoader.Checkpoint(FLUSHED, 0, 0, false));
     }
 
-    /** Overwrites what is flushed, but for the way from the last index entry to the recovery point. */
+    /** Overwrites the flushed bytes, except those between the last index entry and the recovery point. */
     private void destroyFlushedPart() throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(file(".log").toFile(), "rw")) {
             out.write(new byte[flushedBytes - 1000]);

@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A leader's log and a follower's, with transactions in tiny segments, through every kind of ending: markers, watermarks,
- * truncation, deletion, clean stops, kills and torn files. After each step both are compared with a list of batches, and
- * read as a consumer reads with read_committed.
+ * Runs transactions on a leader's and a follower's log with tiny segments. The steps include markers, high watermark changes,
+ * truncation, deletion, clean stops, kills and torn files. After each step, both logs are compared with a list of batches and
+ * read like a read_committed consumer.
  */
 class TransactionalLogTest {
     private static final int ROUNDS = 15;
@@ -132,7 +132,7 @@ class TransactionalLogTest {
                     info.firstOffset(), info.lastOffset(), producer, epochs[producer], sequence, txn, null));
         }
 
-        /** Its records are deleted, its marker is not: after a restart its sequence may be unknown, and begins anew. */
+        /** Whether only the producer's marker is left. After a restart its sequence may be unknown and start again. */
         private boolean isForgettable(int producer) {
             return written.stream()
                             .anyMatch(batch -> batch.producerId() == producer && batch.epoch() == epochs[producer])
@@ -200,7 +200,7 @@ class TransactionalLogTest {
             }
         }
 
-        /** Both lose what lies above a batch, as after an election. */
+        /** Truncates both logs at a batch above the high watermark, as after an election. */
         private void truncate() {
             List<Written> above = written.stream()
                     .filter(b -> b.first() >= leader.highWatermark())
@@ -224,7 +224,7 @@ class TransactionalLogTest {
             written.forEach(batch -> epochs[(int) batch.producerId()] = batch.epoch());
         }
 
-        /** Never into what is open: what is left of a transaction whose records are gone depends on restarts. */
+        /** Never deletes records of an open transaction, because its remaining state would depend on restarts. */
         private void deleteRecords() {
             long limit = Math.min(follower.lastStableOffset(), leader.lastStableOffset());
             if (limit > start && random.nextInt(3) == 0) {
@@ -256,7 +256,7 @@ class TransactionalLogTest {
             return log;
         }
 
-        /** A kill of the leader that takes the end of its last file with it, but nothing committed. */
+        /** Kills the leader and cuts off the end of its last file, but no committed records. */
         private void tear() throws IOException {
             step = "tear";
             leader.state.local.closeHandlers();
@@ -297,7 +297,7 @@ class TransactionalLogTest {
                     () -> step + " read from " + from);
         }
 
-        /** A snapshot does not tell of transactions that ended above the high watermark: their end is decided anyway. */
+        /** A snapshot omits transactions that ended above the high watermark. Their outcome is already decided. */
         private void checkLastStableOffset(List<Written> batches, UnifiedLog log) {
             long high = log.highWatermark();
             if (high == log.logEndOffset()) {
@@ -342,7 +342,7 @@ class TransactionalLogTest {
             return stable;
         }
 
-        /** Only what is above the log's start: restarts forget the others. */
+        /** Checks only producers with batches above the log start offset, because restarts forget the others. */
         private void checkProducers(List<Written> batches, UnifiedLog log) {
             Map<Long, ProducerStateEntry> known = new HashMap<>();
             log.activeProducers().forEach(entry -> known.put(entry.producerId(), entry));
@@ -382,7 +382,7 @@ class TransactionalLogTest {
             return offsets;
         }
 
-        /** As Kafka's consumers do it: the aborted ones by their first offsets, until their marker comes. */
+        /** Reads like Kafka's consumers: it skips each aborted transaction from its first offset to its marker. */
         private Set<Long> readCommitted(UnifiedLog log, long from) throws IOException {
             Set<Long> offsets = new HashSet<>();
             long next = from;

@@ -149,7 +149,7 @@ class UnifiedLogTest {
         UnifiedLog log = fixture.create(Map.of());
         AppendContext takeover = AppendContext.CLIENT_AFTER_TAKEOVER;
 
-        // When / Then: the middle, the beginning, the middle again; transactions and others are not concerned
+        // When / Then: a later batch is refused until the first is written. Transactions are not affected
         ApiException refused = assertThrows(
                 ApiException.class, () -> log.appendAsLeader(LogFixture.idempotent(7, 2, 2, 1_000), 0, takeover));
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, refused.error());
@@ -308,7 +308,7 @@ class UnifiedLogTest {
         assertEquals(EpochEndOffset.UNDEFINED, log.endOffsetForEpoch(3));
     }
 
-    /** Led in epoch 6, deposed before it appended: else follower and leader would disagree about epoch 6 for good. */
+    /** The broker led in epoch 6 without an append. Unless it drops that epoch, it disagrees with its leader permanently. */
     @Test
     void shouldForgetALeaderEpochWithoutRecordsWhenItTruncatesAtItsEnd() throws IOException {
         // Given

@@ -78,7 +78,7 @@ class DiskSpaceTest {
         assertEquals(looks, volume.looks);
     }
 
-    /** Uses the volume as long as it is admitted. */
+    /** Fills the volume until no more bytes are admitted. */
     private void fill(boolean fromReserve) {
         while (space.admits((int) MIB, fromReserve)) {
             volume.usable -= MIB;
@@ -180,7 +180,7 @@ class DiskSpaceTest {
         assertTrue(space.isBehind(new IOException("Auf dem Gerät ist kein Speicherplatz mehr verfügbar")));
     }
 
-    /** A volume that is what the test says. */
+    /** A volume whose space the test sets. */
     private static final class FakeVolume implements Volume {
         private long usable;
         private long total;

@@ -21,7 +21,7 @@ import org.apache.kafka.storage.internals.log.RecordValidationException;
 final class KafkaValidator {
     private KafkaValidator() {}
 
-    /** What it said: either the bytes with offsets assigned, or an error. */
+    /** The validator's result: the bytes with assigned offsets, or an error. */
     record Outcome(ByteBuffer bytes, long maxTimestamp, String error, String message, List<RecordError> recordErrors) {}
 
     static Outcome validate(

@@ -148,8 +148,7 @@ class LogValidatorCompatibilityTest {
         if (!ours.rewritten()) {
             assertEquals(theirs.bytes(), ours.records().buffer(), what);
         } else if (producedType == TimestampType.CREATE_TIME) {
-            // Of producers that stamp like a broker Kafka keeps the records' own timestamps only where it does not
-            // rewrite.
+            // For batches marked as LogAppendTime, Kafka keeps the records' timestamps only if it does not rewrite.
             assertEquals(records(theirBatch), records(ours.batch()), what);
         }
     }

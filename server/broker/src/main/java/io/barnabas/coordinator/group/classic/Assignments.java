@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Hands a generation's assignment, or what became of it, to the members that wait for it. */
+/** Sends a generation's assignment, or an error, to the members that wait for it. */
 final class Assignments {
     private final Sessions sessions;
 
@@ -13,7 +13,7 @@ final class Assignments {
         this.sessions = sessions;
     }
 
-    /** The assignment holds: every member learns its part. */
+    /** Sends every waiting member its part of the committed assignment. */
     void assign(ClassicGroup group, Map<String, byte[]> assignment) {
         for (ClassicGroupMember member : group.members()) {
             member.setAssignment(assignment.get(member.id()));
@@ -21,7 +21,7 @@ final class Assignments {
         }
     }
 
-    /** There will be no assignment in this generation. */
+    /** Fails the waiting SyncGroup requests, because this generation gets no assignment. */
     void fail(ClassicGroup group, Errors error) {
         group.setAssignmentInFlight(false);
         for (ClassicGroupMember member : group.members()) {
@@ -33,7 +33,7 @@ final class Assignments {
     private void answer(ClassicGroup group, ClassicGroupMember member, SyncGroupResponseData response) {
         Consumer<SyncGroupResponseData> sync = member.setAwaitedSync(null);
         if (sync != null) {
-            // First, so that a member that gives up on the answer is noticed.
+            // Restart the session before the response, so that it expires if the member does not continue.
             sessions.restart(group, member);
             sync.accept(response);
         }

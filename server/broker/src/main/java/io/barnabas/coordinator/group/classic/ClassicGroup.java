@@ -213,7 +213,7 @@ public final class ClassicGroup implements Group {
         pendingMembers.remove(member.id());
     }
 
-    /** Takes a member, or an id that was given out, off the books; what waits for an answer must have been answered. */
+    /** Removes a member or a pending member id. The caller must have answered its waiting requests. */
     void remove(String memberId) {
         ClassicGroupMember member = members.remove(memberId);
         if (member != null) {
@@ -285,7 +285,7 @@ public final class ClassicGroup implements Group {
 
     // Waiting for the others to join
 
-    /** The join waits from now on; returns the one of the same member that waited before, or null. */
+    /** Stores the member's waiting JoinGroup. Returns the one that it replaces, or null. */
     JoinRequest awaitJoin(ClassicGroupMember member, JoinRequest join) {
         JoinRequest before = member.awaitedJoin();
         membersAwaitingJoin += before == null ? 1 : 0;
@@ -293,7 +293,7 @@ public final class ClassicGroup implements Group {
         return before;
     }
 
-    /** The member's join waits no longer; returns it, or null if none did. */
+    /** Removes and returns the member's waiting JoinGroup, or null if there is none. */
     JoinRequest takeAwaitedJoin(ClassicGroupMember member) {
         JoinRequest join = member.awaitedJoin();
         membersAwaitingJoin -= join == null ? 0 : 1;
@@ -318,7 +318,7 @@ public final class ClassicGroup implements Group {
         gathering = nowGathering;
     }
 
-    /** Notes that a new group, still gathering, has got one more member, so that it gathers a little longer. */
+    /** Records that a member has joined during a new group's first rebalance, which extends the initial delay. */
     void noteNewMember() {
         if (state == ClassicGroupState.PREPARING_REBALANCE && generation == 0) {
             newMemberAdded = true;
@@ -381,7 +381,7 @@ public final class ClassicGroup implements Group {
         assignmentInFlight = nowInFlight;
     }
 
-    /** Ends it: nothing may wait here any longer. Returns what still did. */
+    /** Marks the group as dead. Returns callbacks that fail the requests that were still waiting. */
     public List<Consumer<Errors>> die() {
         List<Consumer<Errors>> waiting = new ArrayList<>();
         for (ClassicGroupMember member : members.values()) {

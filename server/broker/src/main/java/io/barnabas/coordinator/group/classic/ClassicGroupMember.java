@@ -4,10 +4,7 @@ import io.barnabas.common.message.SyncGroupResponseData;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/**
- * A member of a classic group. Whether it waits for an answer is the group's to change, because the group counts
- * them.
- */
+/** A member of a classic group. Only the group changes whether the member waits for a join, because it counts those members. */
 final class ClassicGroupMember {
     private static final byte[] NO_ASSIGNMENT = new byte[0];
 
@@ -134,7 +131,7 @@ final class ClassicGroupMember {
         return awaitedSync != null;
     }
 
-    /** Sets what waits, and returns what waited before; either may be null. */
+    /** Sets the callback of the waiting SyncGroup and returns the previous one. Either may be null. */
     Consumer<SyncGroupResponseData> setAwaitedSync(Consumer<SyncGroupResponseData> sync) {
         Consumer<SyncGroupResponseData> before = awaitedSync;
         awaitedSync = sync;

@@ -7,9 +7,9 @@ import io.barnabas.coordinator.group.common.GroupDecision;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** JoinGroup: who may be a member, and whether that calls for a rebalance. */
+/** Handles JoinGroup. It decides whether a client may join, and whether that starts a rebalance. */
 final class JoinPhase {
-    /** Ids that may be given out in one group before their bearers join. */
+    /** The maximum number of member ids in one group that were given out and not used to join yet. */
     static final int MAX_PENDING_MEMBERS = 10_000;
     /** Bytes of metadata kept for one member; its group's record must fit into one batch, usually of 1 MB. */
     static final long MAX_METADATA_BYTES = 16L << 20;
@@ -73,8 +73,7 @@ final class JoinPhase {
     private boolean hasRoomFor(ClassicGroup group, String memberId) {
         return switch (group.state()) {
             case EMPTY, DEAD -> true;
-            // A group can be larger than the limit if the limit was reduced later. Then the last members to join are
-            // refused.
+            // A group can exceed the limit if the limit was reduced later. Then the last members to join are refused.
             case PREPARING_REBALANCE ->
                 isAwaitingJoin(group, memberId) || group.membersAwaitingJoin() < config.maxSize();
             case COMPLETING_REBALANCE, STABLE -> group.has(memberId) || group.size() < config.maxSize();
@@ -155,7 +154,7 @@ final class JoinPhase {
             case PREPARING_REBALANCE -> update(decision, group, member, join, "Member " + member + " joining");
             case COMPLETING_REBALANCE -> {
                 if (same) {
-                    // It may have missed the answer.
+                    // The member may have missed the response.
                     join.answer(JoinResponses.generation(group, member.id()));
                 } else {
                     update(decision, group, member, join, "Updating metadata for member " + member);
@@ -163,8 +162,7 @@ final class JoinPhase {
             }
             case STABLE -> {
                 if (group.isLeader(member.id())) {
-                    // A leader joins again when something has changed that is not in the members' metadata, such as the
-                    // partitions of a topic.
+                    // A leader rejoins after a change that is not in the members' metadata, such as new partitions.
                     update(decision, group, member, join, "Leader " + member + " re-joining group");
                 } else if (!same) {
                     update(decision, group, member, join, "Updating metadata for member " + member);
@@ -181,7 +179,7 @@ final class JoinPhase {
         group.updateProtocols(member, () -> member.become(join));
         JoinRequest before = group.awaitJoin(member, join);
         if (before != null) {
-            // The client has given up on that one.
+            // The client no longer waits for its earlier request.
             before.fail(member.id(), Errors.REBALANCE_IN_PROGRESS);
         }
         rebalance.maybePrepare(

@@ -23,18 +23,18 @@ record JoinRequest(
 
     private static final int NO_GENERATION = -1;
     private static final int MAX_REASON_LENGTH = 255;
-    /** Since then new dynamic members are first given an id, and then asked to join with it (KIP-394). */
+    /** From this version on, a new dynamic member first gets an id and then joins again with it (KIP-394). */
     private static final short FIRST_VERSION_REQUIRING_MEMBER_ID = 4;
     /** From this version on, the response can let a returning static leader skip the assignment (KIP-814). */
     private static final short FIRST_VERSION_SKIPPING_ASSIGNMENT = 9;
-    /** Since then the protocol's name may be null. */
+    /** From this version on, the protocol's name may be null. */
     private static final short FIRST_VERSION_WITHOUT_PROTOCOL_NAME = 7;
 
     String memberId() {
         return data.memberId();
     }
 
-    /** The static member's id of its own, null for dynamic members. */
+    /** The group instance id of a static member, null for a dynamic member. */
     String instanceId() {
         return data.groupInstanceId();
     }

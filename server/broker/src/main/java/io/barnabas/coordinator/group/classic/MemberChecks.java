@@ -22,7 +22,7 @@ final class MemberChecks {
         return group.has(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
     }
 
-    /** Likewise, and whether it is of the group's generation. */
+    /** Like the check of the member, and also checks the generation. */
     static Errors generation(ClassicGroup group, String memberId, String instanceId, int generation) {
         if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;

@@ -61,7 +61,7 @@ record MemberProtocols(List<Protocol> all) {
         return true;
     }
 
-    /** What keeping this takes, in bytes of metadata. */
+    /** The total size of the metadata in bytes. */
     long metadataBytes() {
         long bytes = 0;
         for (Protocol protocol : all) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** Handles Heartbeat and LeaveGroup, and removes members whose session has expired. */
 final class Membership implements Sessions.Expiry {
-    /** Since then several members can leave at once, named by their instance ids too. */
+    /** From this version on, several members can leave at once, and instance ids can identify them. */
     private static final short FIRST_VERSION_WITH_MEMBERS = 3;
 
     private final ClassicGroups groups;

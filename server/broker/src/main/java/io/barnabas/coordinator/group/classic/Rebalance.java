@@ -141,7 +141,7 @@ final class Rebalance {
         timers.scheduleSync(group, group.rebalanceTimeoutMs(), decision -> onSyncTimeout(decision, group, generation));
     }
 
-    /** All members have requested their assignment, so none is missing. */
+    /** Cancels the sync time-out once all members have requested their assignment. */
     void onSync(ClassicGroup group) {
         if (group.pendingSyncMembers().isEmpty()) {
             timers.cancelSync(group);

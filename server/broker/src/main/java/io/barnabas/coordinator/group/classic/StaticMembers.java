@@ -71,7 +71,7 @@ final class StaticMembers {
                     rebalance.maybePrepare(decision, group, reason(member, "joined with change of protocol", join));
                 }
             }
-            // The leader may know the old id already, and assign to that.
+            // The leader may already know the old id and assign partitions to it.
             case COMPLETING_REBALANCE ->
                 rebalance.maybePrepare(decision, group, reason(member, "joined while others are assigned", join));
             case PREPARING_REBALANCE -> {}
@@ -119,7 +119,7 @@ final class StaticMembers {
                 });
     }
 
-    /** If not, the member was fenced or removed and has its answer, or a new rebalance includes it. */
+    /** Whether the join still waits. If not, the member was fenced or removed and answered, or a new rebalance includes it. */
     private static boolean isStillWaiting(
             ClassicGroup group, ClassicGroupMember member, JoinRequest join, int generation) {
         return group.is(ClassicGroupState.STABLE) && group.generation() == generation && member.awaitedJoin() == join;

@@ -85,7 +85,7 @@ final class SyncPhase {
             Consumer<SyncGroupResponseData> reply) {
         Consumer<SyncGroupResponseData> before = member.setAwaitedSync(reply);
         if (before != null) {
-            // The client has given up on that one.
+            // The client no longer waits for its earlier request.
             before.accept(SyncResponses.error(Errors.REBALANCE_IN_PROGRESS));
         }
         group.removePendingSyncMember(member.id());

@@ -12,7 +12,7 @@ public interface Group {
     /** The protocol between members and coordinator as ListGroups shows it, such as {@code classic}. */
     String type();
 
-    /** What the members have in common, such as {@code consumer}. Null if the group never had a member. */
+    /** The protocol type of the members, such as {@code consumer}. Null if the group never had a member. */
     String protocolType();
 
     /** The name of the state in Kafka's protocol and tools. */
@@ -36,6 +36,6 @@ public interface Group {
     /** Whether a member is subscribed to the topic, or may be. */
     boolean mayBeSubscribedTo(String topic);
 
-    /** From when on the retention time of the group's offsets counts. */
+    /** The start of the retention time of the group's offsets. */
     Basis retentionBasis();
 }

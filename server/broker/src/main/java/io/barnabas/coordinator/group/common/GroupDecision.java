@@ -23,7 +23,7 @@ public final class GroupDecision {
         return nowMs;
     }
 
-    /** Has records written, and exactly one of the two called then. */
+    /** Adds records to write. Exactly one of the two callbacks is called afterwards. */
     public void write(List<CoordinatorRecord> newRecords, Runnable committed, Consumer<Errors> failed) {
         records.addAll(newRecords);
         onCommitted.add(committed);

@@ -16,19 +16,19 @@ public final class GroupLogger {
         this.partition = partition;
     }
 
-    /** Logs something that an operator may need later. The first argument is the log line's head. */
+    /** Logs at INFO with the coordinator's prefix. */
     public void info(String format, Object... arguments) {
         if (LOG.isInfoEnabled()) {
             LOG.info(prefix + format, arguments);
         }
     }
 
-    /** Something an operator should know. */
+    /** Logs at WARN with the coordinator's prefix. */
     public void warn(String format, Object... arguments) {
         LOG.warn(prefix + format, arguments);
     }
 
-    /** Where the group is and in which state. */
+    /** Describes the group, its state, its generation and its partition for a log line. */
     public String where(Group group) {
         return "group " + group.id() + " in state " + group.stateName() + " with generation " + group.generation()
                 + " (" + partition + ")";

@@ -19,14 +19,14 @@ public final class CommittedOffsets {
     private final PendingOffsets pending = new PendingOffsets();
     private final UncommittedChanges uncommitted = new UncommittedChanges();
 
-    /** Takes a commit in. Only for replay. */
+    /** Applies an offset commit. Only for replay. */
     public void replayCommit(String groupId, TopicPartition partition, OffsetAndMetadata offset) {
         OffsetAndMetadata before =
                 byGroup.computeIfAbsent(groupId, id -> new HashMap<>()).put(partition, offset);
         uncommitted.add(offset.recordOffset(), groupId, partition, before, false);
     }
 
-    /** Takes a tombstone in: what transactions wrote before goes with the rest. Only for replay. */
+    /** Applies a tombstone. It also removes the pending offsets that transactions wrote before it. Only for replay. */
     public void replayTombstone(long recordOffset, String groupId, TopicPartition partition) {
         Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.get(groupId);
         OffsetAndMetadata before = offsets == null ? null : offsets.remove(partition);
@@ -39,13 +39,13 @@ public final class CommittedOffsets {
         pending.removeAll(groupId, partition);
     }
 
-    /** Takes a commit in that counts once the producer's transaction is committed. Only for replay. */
+    /** Applies an offset commit that takes effect when the producer's transaction is committed. Only for replay. */
     public void replayPendingCommit(
             long producerId, String groupId, TopicPartition partition, OffsetAndMetadata offset) {
         pending.put(producerId, groupId, partition, offset);
     }
 
-    /** Takes back what the producer's transaction would have committed there. Only for replay. */
+    /** Removes the offset that the producer's transaction has pending for this partition. Only for replay. */
     public void replayPendingTombstone(long producerId, String groupId, TopicPartition partition) {
         pending.remove(producerId, groupId, partition);
     }
@@ -62,7 +62,7 @@ public final class CommittedOffsets {
         });
     }
 
-    /** Records below this offset are committed; so is all that was replayed before the first call. */
+    /** Marks the records below this offset as committed. Records replayed before the first call count as committed too. */
     public void onHighWatermark(long highWatermark) {
         uncommitted.onHighWatermark(highWatermark);
     }
@@ -72,12 +72,12 @@ public final class CommittedOffsets {
         return uncommitted.areComplete();
     }
 
-    /** The group's offsets without what could still be lost with this broker. */
+    /** The group's offsets without the changes above the high watermark, which can still be lost. */
     public Map<TopicPartition, OffsetAndMetadata> committedOf(String groupId) {
         return uncommitted.undo(groupId, of(groupId));
     }
 
-    /** The partitions whose committed offset a transaction may replace that is open, or whose end could still be lost. */
+    /** The partitions with an offset in a transaction that is open or whose marker is above the high watermark. */
     public Set<TopicPartition> unstableOf(String groupId) {
         Set<TopicPartition> ended = uncommitted.byTransactions(groupId);
         if (ended.isEmpty()) {
@@ -88,12 +88,12 @@ public final class CommittedOffsets {
         return unstable;
     }
 
-    /** Whether the group has committed anything that is still kept, or is about to. */
+    /** Whether the group has committed or pending offsets. */
     public boolean has(String groupId) {
         return byGroup.containsKey(groupId) || pending.groupIds().contains(groupId);
     }
 
-    /** The groups that have offsets, or are about to. */
+    /** The groups that have committed or pending offsets. */
     public Set<String> groupIds() {
         if (pending.groupIds().isEmpty()) {
             return Collections.unmodifiableSet(byGroup.keySet());
@@ -127,7 +127,7 @@ public final class CommittedOffsets {
         return pending.has(groupId, partition);
     }
 
-    /** All there is, for tests that compare. */
+    /** The whole state, for comparisons in tests. */
     @Override
     public String toString() {
         return byGroup + ", pending " + pending;

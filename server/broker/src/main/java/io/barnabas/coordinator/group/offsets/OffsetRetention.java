@@ -25,12 +25,12 @@ public record OffsetRetention(long retentionMs) {
             return new Basis(timestampMs, topic -> false);
         }
 
-        /** Offsets are used alone, without membership. */
+        /** For a group that only stores offsets. The retention of each offset starts with its commit. */
         public static Basis sinceCommit() {
             return new Basis(OffsetAndMetadata.NO_TIMESTAMP, topic -> false);
         }
 
-        /** The group's members read these topics; what else it once committed is of no use. */
+        /** Offsets of subscribed topics do not expire. For the others, the retention starts with the commit. */
         public static Basis sinceCommitExcept(Predicate<String> subscribed) {
             return new Basis(OffsetAndMetadata.NO_TIMESTAMP, subscribed);
         }

@@ -12,7 +12,7 @@ import java.util.Set;
  * counted by group.
  */
 final class PendingOffsets {
-    /** An offset's place. */
+    /** The group and partition of an offset. */
     private record Key(String groupId, TopicPartition partition) {}
 
     /** Receives what a transaction committed. */

@@ -33,9 +33,9 @@ final class UncommittedChanges {
     private final Deque<Change> all = new ArrayDeque<>();
 
     private final Map<String, Deque<Change>> byGroup = new HashMap<>();
-    /** Everything that is replayed before the first high watermark was there when this broker became the leader. */
+    /** Records that are replayed before the first high watermark is known count as committed. */
     private long highWatermark = Long.MAX_VALUE;
-    /** Changes below this offset are committed or remembered no more. */
+    /** Changes below this offset are committed or no longer tracked. */
     private long forgottenEnd;
 
     void add(long recordOffset, String groupId, TopicPartition partition, OffsetAndMetadata before, boolean byTxn) {

@@ -118,7 +118,7 @@ public final class GroupCoordinator {
     }
 
     /**
-     * Lets an event of a group's shard happen.
+     * Runs an event of the group's shard.
      *
      * @param refused called instead: NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, or COORDINATOR_NOT_AVAILABLE when this
      *     broker stops
@@ -145,7 +145,7 @@ public final class GroupCoordinator {
     /**
      * As {@link #run}, for an event that writes in a producer's transaction, which may have to be verified first.
      *
-     * @param refused called also with what the transaction's coordinator answered
+     * @param refused also called with the transaction coordinator's error
      */
     public void runInTransaction(
             String groupId,
@@ -191,7 +191,7 @@ public final class GroupCoordinator {
         CoordinatorResult ask(GroupCoordinatorShard shard, Consumer<T> reply);
     }
 
-    /** Receives what {@link #runAll} gathered; the answers of shards that were not there are null. */
+    /** Receives the answers of {@link #runAll}. The answer of an unavailable shard is null. */
     @FunctionalInterface
     public interface AllAnswers<T> {
         void accept(Errors error, List<T> answers);

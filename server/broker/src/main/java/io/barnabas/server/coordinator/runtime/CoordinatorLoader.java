@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reads one partition of a coordinator's topic from its start to its end into a shard, a bounded piece at a time: records
- * of transactions and the markers that end them as such, in the order of the log.
+ * Loads one partition of a coordinator's topic into a shard, in reads of limited size. It replays records, transactional records
+ * and transaction markers in the order of the log.
  */
 final class CoordinatorLoader {
     /**
@@ -40,7 +40,7 @@ final class CoordinatorLoader {
     private final LoadReporter<?> reporter;
     private final Set<Short> unknownTypes = new HashSet<>();
     private ByteBuffer buffer = ByteBuffer.allocate(0);
-    /** Where to read on; -1 before the first piece. */
+    /** The next offset to read; -1 before the first read. */
     private long offset = -1;
 
     private long records;
@@ -98,7 +98,7 @@ final class CoordinatorLoader {
         return new MemoryRecords(buffer.flip());
     }
 
-    /** Returns where to read on. */
+    /** Returns the next offset to read. */
     private long replay(MemoryRecords piece, long from) {
         long next = from;
         for (RecordBatch batch : piece.batches()) {

@@ -31,7 +31,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     private static final long FIRST_RETRY_MS = 1_000;
     private static final long MAX_RETRY_MS = 60_000;
 
-    /** Makes the shard of a partition for a term, empty. */
+    /** Creates an empty shard of a partition for a term. */
     @FunctionalInterface
     public interface Factory<S extends CoordinatorShard> {
         /** @param epoch the first leader epoch of the term: the coordinator's epoch */
@@ -74,9 +74,9 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     /**
      * Runs an event of this partition's shard as an event of the partition's owner.
      *
-     * @param event decides
-     * @param refused called instead: NOT_COORDINATOR when this broker does not lead the partition,
-     *     COORDINATOR_LOAD_IN_PROGRESS when it does not yet, or has more waiting than it can take
+     * @param event returns the records to write and the response
+     * @param refused called instead: NOT_COORDINATOR when this broker does not lead the partition, COORDINATOR_LOAD_IN_PROGRESS
+     *     while the partition is loading or too many events wait
      */
     public void run(int partition, Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
         Hosted<S> target = hosted.get(partition);
@@ -100,7 +100,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         }
     }
 
-    /** As {@link #run}, but without a limit on what waits: for events that are few and must not be lost. */
+    /** Like {@link #run}, but without a limit on waiting events. For rare events that must not be lost. */
     public void runAlways(int partition, Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
         Hosted<S> target = hosted.get(partition);
         if (target == null) {
@@ -111,10 +111,10 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
     }
 
     /**
-     * As {@link #run}, for an event that writes in a producer's transaction: one that would begin it in this partition
-     * happens once the transaction's coordinator has agreed (KIP-890 part 1).
+     * Like {@link #run}, for an event that writes in a producer's transaction. The transaction's first write to this partition
+     * waits until the transaction coordinator has verified it (KIP-890 part 1).
      *
-     * @param refused called also with what the coordinator answered
+     * @param refused also called with the transaction coordinator's error
      */
     public void runInTransaction(
             int partition,
@@ -291,7 +291,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         }
     }
 
-    /** The disk may be full or slow for a moment, so it is tried again for as long as this broker leads. */
+    /** The disk may be full or slow only for a moment, so the load is retried as long as this broker leads. */
     private void onLoadFailed(Load<S> load, Exception why) {
         settings.reporter().onFailed(load.topicPartition(), load.retryMs(), why);
         OwnedPartition owned = load.target().owned();

@@ -42,7 +42,7 @@ final class ShardAlarm implements CoordinatorClock {
         try {
             alarm = scheduler.schedule(onAlarm, Math.max(0, elapsedMs - elapsedMs()), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            // The broker stops: nothing that this alarm could have brought about matters any more.
+            // The broker is stopping, so the alarm is not needed any more.
             alarm = null;
         }
     }

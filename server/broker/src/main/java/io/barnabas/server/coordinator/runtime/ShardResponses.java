@@ -22,7 +22,7 @@ public final class ShardResponses<T> {
         }
     }
 
-    /** One answer; each place gets just one. */
+    /** Sets one answer. Call once for each index. */
     public void set(int index, T answer) {
         answers.set(index, answer);
         if (missing.decrementAndGet() == 0) {

@@ -8,6 +8,6 @@ import java.util.concurrent.ScheduledExecutorService;
  *
  * @param time the broker's clock
  * @param timers alarms; its thread never waits for the disk
- * @param loader loading and expiry, which may
+ * @param loader loading and expiry; its thread may wait for the disk
  */
 public record ShardThreads(Time time, ScheduledExecutorService timers, ScheduledExecutorService loader) {}

@@ -13,7 +13,7 @@ import io.barnabas.storage.producer.VerificationGuard;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A shard's records in the partition that it belongs to. */
+/** Appends a shard's records to its partition. */
 final class TopicPartitionLog implements CoordinatorLog {
     private final OwnedPartition owned;
     private final RecordSerde serde;
@@ -65,7 +65,8 @@ final class TopicPartitionLog implements CoordinatorLog {
 
     @Override
     public Errors acknowledgement(long endOffset) {
-        // Only the present term asks: what it appended is in the log for as long as this broker leads without a break.
+        // Only the current term calls this.
+        // Its records stay in the log as long as this broker leads without interruption.
         Partition partition = owned.partition();
         return requiredAcks == Partition.ACKS_ALL
                 ? partition.acknowledgement(endOffset, partition.state().leaderEpoch())

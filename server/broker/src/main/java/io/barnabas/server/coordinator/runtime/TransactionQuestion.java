@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The transaction in which records are to be written, and the verifier that can confirm that it is open.
+ * The transaction that will contain the records, and the verifier that can confirm that it is open.
  *
  * @param transactionalId the producer's
  * @param producerId what the records will carry
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  */
 public record TransactionQuestion(
         String transactionalId, long producerId, short producerEpoch, TransactionVerifier verifier) {
-    /** What the append must show once the coordinator has agreed; null when there is nothing to ask. */
+    /** Starts the verification. Returns the guard that the append must pass, or null if no verification is needed. */
     VerificationGuard begin(PartitionLog log) {
         return verifier == null ? null : log.startVerification(producerId, producerEpoch, RecordBatch.NO_SEQUENCE);
     }

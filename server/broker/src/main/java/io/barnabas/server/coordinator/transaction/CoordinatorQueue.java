@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The questions to one coordinator's broker: one request under way, and those that wait for the next. */
+/** The verification requests for one coordinator's broker. One request is in flight, and later questions wait for the next. */
 final class CoordinatorQueue {
     /** The maximum number of waiting producers. Others get a retriable error. */
     private static final int MAX_WAITING = 10_000;
@@ -105,8 +105,8 @@ final class CoordinatorQueue {
     }
 
     /**
-     * Below inter.broker.protocol.version 3.5 there may be brokers that cannot verify. One that cannot is asked each time,
-     * because it may be upgraded.
+     * Below inter.broker.protocol.version 3.5, a broker may not support verification. Its versions are then requested again each
+     * time, because it may be upgraded.
      */
     private void askForVersions(List<Question> batch) {
         link.send(new ApiVersionsRequestData(), (short) 0, timeoutMs, new ResponseHandler() {
@@ -161,7 +161,7 @@ final class CoordinatorQueue {
         send();
     }
 
-    /** Each transactional id once: the answer names nothing else, so a producer's other epoch waits for the next one. */
+    /** A batch has each transactional id once, because the response identifies results only by that id. */
     private synchronized List<Question> takeBatch() {
         List<Question> batch = new ArrayList<>();
         Set<String> asked = new HashSet<>();
@@ -198,7 +198,7 @@ final class CoordinatorQueue {
         }
     }
 
-    /** Ends what waits and what is under way, with errors that producers retry after. */
+    /** Fails the waiting and in-flight questions with errors that producers retry. */
     void close() {
         List<Question> given;
         synchronized (this) {

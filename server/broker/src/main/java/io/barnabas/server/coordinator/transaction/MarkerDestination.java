@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The markers for one broker: one request at a time, with as many as wait by then. On the sender's executor only. */
+/**
+ * Sends markers to one broker. One request is in flight at a time and carries the waiting markers. Used only on the sender's
+ * executor.
+ */
 final class MarkerDestination {
     /** Partitions in one request, unless a single marker has more. */
     static final int MAX_PARTITIONS = 5_000;

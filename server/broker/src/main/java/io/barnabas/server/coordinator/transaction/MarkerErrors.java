@@ -6,7 +6,7 @@ import io.barnabas.common.protocol.Errors;
 enum MarkerErrors {
     /** The marker is there, or the partition can have none and no records of the transaction either. */
     DONE,
-    /** Another time, or from another broker. */
+    /** The marker must be sent again, possibly to another broker. */
     RETRY,
     /** This coordinator is not responsible for the transaction any more. */
     GIVE_UP;
@@ -15,8 +15,8 @@ enum MarkerErrors {
         return switch (error) {
             case NONE, UNSUPPORTED_FOR_MESSAGE_FORMAT, UNSUPPORTED_VERSION -> DONE;
             case INVALID_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED -> GIVE_UP;
-            // Apache's coordinator takes some of the others as a bug and stops sending; a partition that cannot be
-            // written to now may recover, and until then the transaction must not count as complete.
+            // Apache's coordinator treats some other errors as bugs and stops sending. This one retries, because the
+            // partition may recover and the transaction must not complete without its marker.
             default -> RETRY;
         };
     }

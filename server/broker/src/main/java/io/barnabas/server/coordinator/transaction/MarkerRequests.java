@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Markers as WriteTxnMarkers carries them. */
+/** Converts markers to WriteTxnMarkers requests, and reads the responses. */
 final class MarkerRequests {
     private MarkerRequests() {}
 

@@ -74,7 +74,7 @@ final class Question {
         return answer == Errors.PRODUCER_FENCED ? Errors.INVALID_PRODUCER_EPOCH : answer;
     }
 
-    /** The same for all partitions. */
+    /** Passes the same error for all partitions to all callers. */
     void onOutcome(Errors error) {
         for (Asker asker : askers) {
             asker.done().accept(CoordinatorVerifier.forEach(asker.partitions(), error));

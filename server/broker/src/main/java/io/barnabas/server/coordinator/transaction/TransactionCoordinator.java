@@ -162,7 +162,7 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * Lets an event of a transactional id's shard happen.
+     * Runs an event of the transactional id's shard.
      *
      * @param refused called instead: NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, or COORDINATOR_NOT_AVAILABLE when this
      *     broker stops

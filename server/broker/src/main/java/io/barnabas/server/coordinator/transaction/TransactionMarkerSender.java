@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the markers of ended transactions to the leaders of their partitions, this broker included, until each is written,
- * its partition deleted, or the coordinator's term over. What waits is bounded by the transactional ids there are: none
- * has more than one transaction that ends.
+ * Sends the markers of ended transactions to the leaders of their partitions, including this broker. It retries until the marker
+ * is written, the partition is deleted, or the coordinator's term ends. Each transactional id ends one transaction at a time,
+ * which limits the number of waiting markers.
  *
  * <p>One executor owns all state. It must run one task at a time. Nothing blocks.
  */
@@ -81,7 +81,7 @@ public final class TransactionMarkerSender {
     }
 
     /**
-     * The way out for one term of a shard.
+     * Returns the marker sender for one term of a shard.
      *
      * @param written receives partitions that have their marker or no longer need one; on the executor
      */
@@ -124,7 +124,7 @@ public final class TransactionMarkerSender {
         }
     }
 
-    /** Each partition's share goes to where its leader is. */
+    /** Groups the marker's partitions by leader and queues them for those brokers. */
     private void route(OutgoingMarker marker) {
         if (closed || marker.term().isOver()) {
             return;
@@ -137,8 +137,7 @@ public final class TransactionMarkerSender {
         for (TopicPartition partition : marker.partitions()) {
             UpdateMetadataPartitionState state = image.partition(partition.topic(), partition.partition());
             if (state == null) {
-                // Before the first UpdateMetadata request no partition is known. That does not mean that it was
-                // deleted.
+                // No partition is known before the first UpdateMetadata. That does not mean it was deleted.
                 (informed ? deleted : leaderless).add(partition);
             } else if (endPoints.apply(state.leader()) == null) {
                 leaderless.add(partition);
@@ -293,7 +292,7 @@ public final class TransactionMarkerSender {
         }
     }
 
-    /** Loud once: what is wrong may last. */
+    /** Logs repeated failures at DEBUG, because the cause may last. */
     private void logRetry(OutgoingMarker sent, TopicPartition partition, Errors error) {
         String text = prefix + "Sending " + sent.marker().transactionalId() + "'s transaction marker for partition "
                 + partition + " has failed with error " + error + ", retrying with current coordinator epoch "

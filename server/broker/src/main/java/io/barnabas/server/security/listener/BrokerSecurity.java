@@ -69,7 +69,7 @@ public final class BrokerSecurity {
         return protections;
     }
 
-    /** There are other listeners now. */
+    /** Replaces the listeners after a change of the configuration. */
     public synchronized void updateListeners(KafkaConfig newConfig, Map<String, ListenerSecurity> protections) {
         config = newConfig;
         listeners = Map.copyOf(protections);

@@ -59,7 +59,7 @@ public final class SaslServerAuthenticator {
     private boolean byToken;
     private boolean expires;
     private long expiresNs;
-    /** Null if the credential cannot end before its time. */
+    /** Null if the credential cannot be revoked before it expires. */
     private BooleanSupplier revoked;
 
     private boolean repeated;
@@ -99,7 +99,7 @@ public final class SaslServerAuthenticator {
         return byToken;
     }
 
-    /** Whether the login has ended, so that only another one is accepted. */
+    /** Whether the login has expired or was revoked. Then only a new login is accepted. */
     public boolean isExpired() {
         return (expires && time.nanoseconds() - expiresNs > 0) || (revoked != null && revoked.getAsBoolean());
     }

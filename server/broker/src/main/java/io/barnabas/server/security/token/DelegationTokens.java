@@ -219,7 +219,7 @@ public final class DelegationTokens {
                 Errors.REQUEST_TIMED_OUT, "ZooKeeper did not answer within " + settings.storeTimeoutMs() + " ms"));
     }
 
-    /** A time that is not beyond the end of time. */
+    /** Adds a period to a time without overflow. */
     private static long later(long nowMs, long periodMs) {
         return periodMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + periodMs;
     }

@@ -63,7 +63,7 @@ public final class AtomicFile {
                 channel.force(true);
             }
         } catch (IOException e) {
-            // On a full disk its bytes are needed by others.
+            // Delete the temporary file, because the disk may be full.
             Files.deleteIfExists(temporary);
             throw e;
         }

@@ -7,7 +7,7 @@ import java.util.List;
 /** Stores the leader epochs of a log. */
 public interface LeaderEpochCheckpoint {
     /**
-     * One of them.
+     * The start of one leader epoch.
      *
      * @param epoch a leader epoch
      * @param startOffset the first offset that leader wrote

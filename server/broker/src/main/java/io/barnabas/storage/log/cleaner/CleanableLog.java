@@ -10,8 +10,8 @@ import java.util.List;
 /**
  * The parts of a log that can be cleaned.
  *
- * @param firstDirtyOffset below, every key is there once at most, but for those with newer records above
- * @param firstUncleanableOffset what may be cleaned ends here, where a segment begins
+ * @param firstDirtyOffset each key occurs at most once below this offset, but may have newer records above it
+ * @param firstUncleanableOffset the end of the cleanable range, at a segment's base offset
  * @param cleanBytes bytes below the first dirty offset
  * @param cleanableBytes bytes between the two
  * @param compactionDelayMs by how much the oldest dirty record exceeds {@code max.compaction.lag.ms}, 0 if it does not

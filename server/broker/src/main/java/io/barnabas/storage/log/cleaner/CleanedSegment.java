@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A segment that is being written by a cleaning: gathers batches so that the file is written in large pieces. */
+/** A segment that a cleaning is writing. It buffers batches, so that the file is written in large pieces. */
 final class CleanedSegment {
     private final LogSegment segment;
     private final ByteBuffer buffer;

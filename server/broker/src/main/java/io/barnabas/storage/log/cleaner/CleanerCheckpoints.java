@@ -29,7 +29,7 @@ final class CleanerCheckpoints {
         }
     }
 
-    /** Reads the directory's file. One that makes no sense counts as empty. */
+    /** Reads the directory's file. A malformed file counts as empty. */
     synchronized void read(LogDir dir) {
         Directory directory = directory(dir);
         try {

@@ -34,10 +34,10 @@ final class CleanerManager {
 
     /** The broker's logs, as they are now. */
     interface Logs {
-        /** All that are served. */
+        /** All logs that the broker serves. */
         Collection<UnifiedLog> all();
 
-        /** Whether it is one of them. */
+        /** Whether the broker serves this log. */
         boolean serves(UnifiedLog log);
 
         /** The future logs, which will replace current logs. The cleaner skips those current logs until then. */
@@ -142,7 +142,7 @@ final class CleanerManager {
         return mayBeCleaned(log) && !inProgress.contains(log) && !uncleanable.contains(log);
     }
 
-    /** Whether the log is one to be cleaned still: of a compacted topic, in service, and not on the move. */
+    /** Whether the log may still be cleaned: it is compacted, online, served, and not moving to another directory. */
     boolean mayBeCleaned(UnifiedLog log) {
         return log.config().compact() && !log.logDir().isOffline() && isServed(log) && !isMoving(log.topicPartition());
     }
@@ -232,7 +232,7 @@ final class CleanerManager {
         checkpoints.remove(dir, tp);
     }
 
-    /** The copy is as clean as the log it was made from: that was not cleaned meanwhile. */
+    /** The copy inherits the cleaned offset, because the original was not cleaned during the move. */
     void onMoved(UnifiedLog from, UnifiedLog to) {
         OptionalLong known = checkpoints.get(from.logDir(), from.topicPartition());
         checkpoints.remove(from.logDir(), from.topicPartition());

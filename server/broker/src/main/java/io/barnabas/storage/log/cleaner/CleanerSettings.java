@@ -24,12 +24,12 @@ public record CleanerSettings(
         return new CleanerSettings(1, 128L * 1024 * 1024, 0.9, 512 * 1024, Double.MAX_VALUE, 15_000L);
     }
 
-    /** What one thread's map may take, in bytes. */
+    /** The memory limit of one thread's offset map, in bytes. */
     long mapBytesPerThread() {
         return Math.min(Integer.MAX_VALUE, dedupeBufferSize / threads);
     }
 
-    /** What one thread reads or writes at once, in bytes. */
+    /** The size of one thread's reads and writes, in bytes. */
     int ioBytesPerThread() {
         return Math.max(MIN_IO_BUFFER, ioBufferSize / threads / 2);
     }

@@ -79,8 +79,8 @@ final class Cleaning {
     /**
      * Cleans.
      *
-     * @throws io.barnabas.storage.log.ReplacementAbortedException the log was taken another way; groups that were done
-     *     stay done
+     * @throws io.barnabas.storage.log.ReplacementAbortedException if the cleaning was aborted. Completed groups of segments stay
+     *     cleaned
      * @throws io.barnabas.common.record.CorruptRecordException and other runtime exceptions: the log cannot be cleaned
      */
     Result clean() throws IOException {
@@ -232,7 +232,7 @@ final class Cleaning {
         return log.logEndOffset();
     }
 
-    /** Tombstones of the old formats, which have no horizon of their own, go by the age of the clean part. */
+    /** Tombstones of the old formats have no delete horizon. Theirs is derived from the age of the log's clean part. */
     private long legacyDeleteHorizonMs() throws IOException {
         List<LogSegment> clean = segmentsBelow(cleanable.firstDirtyOffset());
         return clean.isEmpty()

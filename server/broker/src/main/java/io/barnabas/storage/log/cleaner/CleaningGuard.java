@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Decides whether a cleaning may continue, and limits its speed.
  *
- * @param replacement made void when the log is taken another way
+ * @param replacement aborted when the log is truncated, closed or given another cleanup policy
  * @param stopping whether the broker stops
  */
 record CleaningGuard(SegmentReplacement replacement, BooleanSupplier stopping, Throttler throttler) {
@@ -18,7 +18,7 @@ record CleaningGuard(SegmentReplacement replacement, BooleanSupplier stopping, T
         }
     }
 
-    /** So many bytes were read or written; may wait. */
+    /** Counts bytes that were read or written. May wait for the throttle. */
     void onIo(int bytes) {
         throttler.maybeThrottle(bytes);
     }

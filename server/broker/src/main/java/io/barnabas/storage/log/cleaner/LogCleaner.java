@@ -103,7 +103,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
 
     private void resize(int count) {
         while (running.size() > count) {
-            // What it is cleaning it cleans to the end.
+            // The thread finishes its current cleaning.
             workers.remove(running.size() - 1);
             running.remove(running.size() - 1).shutdown();
         }
@@ -179,7 +179,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         manager.onMoved(from, to);
     }
 
-    /** Ends the threads; a cleaning under way is given up. To be called before the logs are closed. */
+    /** Stops the threads and aborts running cleanings. Call before the logs are closed. */
     @Override
     public synchronized void close() {
         LOG.info("Shutting down the log cleaner.");

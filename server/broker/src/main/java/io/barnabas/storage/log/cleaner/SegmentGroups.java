@@ -14,7 +14,7 @@ final class SegmentGroups {
     private SegmentGroups() {}
 
     /**
-     * Neighbours together, as long as they fit into one segment, one index, and offsets of 31 bits.
+     * Groups adjacent segments as long as they fit into one segment, one index, and relative offsets of 31 bits.
      *
      * @param end where the last of them ends
      */

@@ -4,10 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import java.util.function.LongConsumer;
 
-/**
- * Keeps what all cleaner threads read and write together below a rate, by making them wait every now and then. Safe from
- * any thread.
- */
+/** Limits the combined I/O rate of all cleaner threads by pausing them. Thread-safe. */
 final class Throttler {
     private static final long CHECK_INTERVAL_NS = 300_000_000L;
     private static final double NS_PER_SECOND = 1e9;
@@ -27,7 +24,7 @@ final class Throttler {
         this.periodStartNs = time.nanoseconds();
     }
 
-    /** Counts what passes. */
+    /** The meter of the bytes read and written. */
     Meter bytes() {
         return bytes;
     }

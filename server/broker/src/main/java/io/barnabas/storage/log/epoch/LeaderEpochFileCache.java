@@ -14,9 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The leader epochs of a log and where each starts, ascending in both (KIP-101).
  *
- * <p>A change is written to the checkpoint file at once, but forced to the device only by {@link #flush}, which the log
- * calls before its recovery point moves: everything behind that point is read again after a crash, and the epochs are
- * found in the batches.
+ * <p>A change is written to the checkpoint file at once, but only {@link #flush} forces it to the device. The log calls it before
+ * it moves its recovery point. After a crash, recovery reads the epochs above that point from the batches.
  *
  * <p>Changes are made by the log's one writer; reads are safe from any thread.
  */

@@ -324,8 +324,7 @@ abstract class IndexFile {
         if (Files.exists(file)) {
             try (FileChannel channel = openForReading()) {
                 count = validEntries(channel);
-                // After a crash the file is still preallocated. It must be truncated on close, even if nothing was
-                // added.
+                // After a crash the file is still preallocated. Truncate it on close, even if nothing was added.
                 oversized = channel.size() > (long) count * entrySize;
             }
         }
@@ -359,7 +358,7 @@ abstract class IndexFile {
         entries = count;
     }
 
-    /** Without room on the disk the entries wait in memory: the log's own appends end long before these are many. */
+    /** If the disk is full, the entries stay in memory. The log refuses appends long before they become many. */
     private boolean writeTailIfThereIsRoom() throws IOException {
         try {
             writeTail();

@@ -34,7 +34,7 @@ public final class OffsetIndex extends IndexFile {
         return slot == null ? new OffsetPosition(baseOffset(), 0) : parse(slot);
     }
 
-    /** The first entry at or behind {@code position + size}, or null: an offset that such a read cannot pass. */
+    /** Returns the first entry at or after {@code position + size}, or null. A read of this size cannot pass its offset. */
     public OffsetPosition fetchUpperBound(OffsetPosition from, int size) throws IOException {
         Slot slot = floor(from.offset() - baseOffset());
         int low = slot == null ? 0 : slot.number();

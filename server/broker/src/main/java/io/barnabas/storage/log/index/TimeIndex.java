@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * The {@code .timeindex} of a segment: the largest time stamp so far, and the offset that brought it.
+ * The {@code .timeindex} of a segment. Each entry has the largest time stamp so far and the offset of its batch.
  *
  * <p>An entry is 12 bytes: the time stamp in milliseconds (int64), then the offset relative to the base offset (int32).
  * Time stamps only grow, offsets never shrink. The last slot is kept for the entry made when the segment is rolled.
@@ -50,8 +50,8 @@ public final class TimeIndex extends IndexFile {
             return;
         }
         if (entries() >= maxEntries() && useLastSlot) {
-            // Only if segment.index.bytes is too small for a single entry. The entry is optional, and the log works
-            // without it.
+            // This happens only if segment.index.bytes is too small for a single entry.
+            // The log works without the entry.
             return;
         }
         if (!useLastSlot && isFull()) {

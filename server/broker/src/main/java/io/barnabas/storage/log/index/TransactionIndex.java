@@ -26,7 +26,7 @@ public final class TransactionIndex {
     /** -1 until the file has been checked. */
     private volatile int entries = -1;
 
-    /** The youngest ones, which found no room on the disk yet. */
+    /** The newest entries, which are not written yet because the disk was full. */
     private volatile List<AbortedTxn> unwritten = List.of();
 
     private boolean synced = true;
@@ -49,7 +49,7 @@ public final class TransactionIndex {
             if (!NoSpace.isIn(e)) {
                 throw e;
             }
-            // The marker is in the log; the entry is written before the recovery point passes it.
+            // The marker is in the log. The entry is written later, before the recovery point passes the marker.
             unwritten = List.copyOf(waiting);
             synced = false;
         }
@@ -98,7 +98,7 @@ public final class TransactionIndex {
 
     /** All entries, oldest first. */
     public List<AbortedTxn> allAbortedTxns() throws IOException {
-        // Before the count: an entry that is written meanwhile is seen twice rather than not at all.
+        // Read these before the count, so that a concurrently written entry is seen twice instead of missed.
         List<AbortedTxn> waiting = unwritten;
         int count = entries();
         if (count == 0) {

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The {@code .log} of a segment: its bytes, and how many of them count.
+ * The {@code .log} file of a segment, and its valid size.
  *
  * <p>The file is opened by the first use and stays open until {@link #close}, so that slices handed to readers stay
  * readable after it was renamed or unlinked. {@link #size} is what has been appended whole; bytes of a failed append are
@@ -31,7 +31,7 @@ final class LogFile {
         this.size = size;
     }
 
-    /** A new, empty file, or the file that is there, cut to nothing. */
+    /** Creates an empty file, or truncates the existing one to size 0. */
     static LogFile create(Path path, int preallocateBytes) throws IOException {
         LogFile file = new LogFile(path, 0);
         file.channel =
@@ -106,7 +106,7 @@ final class LogFile {
         }
     }
 
-    /** What a full disk left half written must not stand behind the last batch. */
+    /** Removes a partly written batch, which a full disk can leave at the end of the file. */
     private static void cutTornAppend(FileChannel out, int start, IOException failure) {
         try {
             if (out.isOpen()) {

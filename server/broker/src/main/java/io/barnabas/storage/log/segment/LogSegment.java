@@ -78,7 +78,7 @@ public final class LogSegment {
             segment.timeIndex.create();
             segment.txnIndex.deleteIfExists();
         } catch (IOException e) {
-            // An empty file would pass for the log's end after a crash.
+            // After a crash, recovery would treat an empty file as the end of the log.
             segment.deleteIfExists();
             throw e;
         }
@@ -183,7 +183,7 @@ public final class LogSegment {
         if (maxTimestamp > maxTimestampSoFar().timestamp()) {
             maxTimestampSoFar = new TimeIndexEntry(maxTimestamp, lastOffset);
         }
-        // A full index makes the next append roll; one append of many batches may still meet it here.
+        // A full index makes the next append roll the segment, but the index can become full within one append.
         if (bytesSinceLastIndexEntry > config.indexIntervalBytes() && !offsetIndex.isFull() && !timeIndex.isFull()) {
             offsetIndex.append(lastOffset, position);
             timeIndex.maybeAppend(maxTimestampSoFar(), false);
@@ -221,7 +221,7 @@ public final class LogSegment {
         return Files.getLastModifiedTime(log.path()).toMillis();
     }
 
-    /** Makes the file appear as last written then, in milliseconds: what a cleaned segment inherits. */
+    /** Sets the file's modification time in milliseconds. A cleaned segment inherits it from those it replaces. */
     public void setLastModified(long timestamp) throws IOException {
         Files.setLastModifiedTime(log.path(), FileTime.fromMillis(timestamp));
     }
@@ -291,7 +291,7 @@ public final class LogSegment {
         return bound == null ? OptionalLong.empty() : OptionalLong.of(bound.offset());
     }
 
-    /** The offset after the last batch; -1 if what follows the last index entry is not batches up to the very end. */
+    /** The offset after the last batch; -1 if the bytes after the last index entry are not all whole batches. */
     public long readNextOffset() throws IOException {
         if (log.size() == 0) {
             return baseOffset;
@@ -333,7 +333,7 @@ public final class LogSegment {
         return dropped;
     }
 
-    /** Makes the files what an inactive segment's are: a last time index entry, and no preallocated space. */
+    /** Appends the last time index entry and removes preallocated space, because the segment becomes inactive. */
     public void onBecomeInactiveSegment() throws IOException {
         timeIndex.maybeAppend(maxTimestampSoFar(), true);
         offsetIndex.trimToValidSize();

@@ -157,7 +157,7 @@ public final class SegmentScan {
         return max;
     }
 
-    /** The offset is not covered by a batch's checksum, but it only ever goes up. */
+    /** The checksum does not cover a batch's offset, so this checks that the offsets increase. */
     private boolean follows(RecordBatch batch, long nextOffset) {
         return batch.headerOffset() >= nextOffset
                 && batch.lastOffset() >= batch.headerOffset()

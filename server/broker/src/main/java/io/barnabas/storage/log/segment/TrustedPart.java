@@ -33,15 +33,14 @@ public final class TrustedPart {
      * The position of the first batch that may be damaged.
      *
      * @param position in the {@code .log}, bytes
-     * @param offset what precedes it ends here
+     * @param offset the end offset of the batches before it
      */
     public record End(int position, long offset) {}
 
     /**
-     * Finds the place and cuts the indexes there; the segment is then to be recovered from there.
+     * Finds the end of the trusted part and truncates the indexes there. The caller recovers the segment from that position.
      *
-     * @return null if the whole segment has to be read: the point does not lie in it, or what was forced to the device
-     *     is not there any more
+     * @return null if the whole segment has to be read, because the recovery point is outside it or flushed data is missing
      */
     public static End find(LogSegment segment, long recoveryPoint) throws IOException {
         boolean within = recoveryPoint > segment.baseOffset() && segment.size() > 0;
@@ -94,7 +93,7 @@ public final class TrustedPart {
         return new End(cursor.nextPosition(), next);
     }
 
-    /** The entry leads elsewhere, or the time stamps that came before it are lost. */
+    /** Whether the index entry does not match the batch, or the time index has lost its entries. */
     private boolean contradicts(RecordBatch first, OffsetPosition indexed) throws IOException {
         return indexed != null
                 && (first.lastOffset() > indexed.offset()

@@ -1,7 +1,7 @@
 /**
- * A segment of a log: a {@code .log} file of record batches with its indexes, how it is named, appended to, searched,
- * cut and recovered, and the sorted set of segments a log consists of.
+ * The segments of a log. A segment is a {@code .log} file of record batches with its indexes. This package names, appends to,
+ * searches, truncates and recovers segments, and keeps them sorted.
  *
- * <p>Which offsets may be read, who may append, and when a segment is rolled or deleted is decided by the log above.
+ * <p>The log decides which offsets may be read, who may append, and when a segment is rolled or deleted.
  */
 package io.barnabas.storage.log.segment;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What clients can make the coordinator keep or do at once is bounded, and what they send is not trusted. */
+/** Checks the limits on the memory and work that clients can cause in the coordinator, and the validation of their input. */
 class GroupLimitsTest {
     private static final long DAY_MS = 86_400_000L;
 

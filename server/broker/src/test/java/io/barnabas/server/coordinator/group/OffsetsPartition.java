@@ -102,7 +102,7 @@ public final class OffsetsPartition implements OwnedPartition {
         }
     }
 
-    /** The follower has got this far, and everybody is told. */
+    /** Advances the high watermark to this offset and notifies the coordinator. */
     public void advanceWatermark(long offset) {
         log.updateHighWatermark(offset);
         onHighWatermark();
@@ -143,12 +143,12 @@ public final class OffsetsPartition implements OwnedPartition {
                 log.read(0, Integer.MAX_VALUE, FetchIsolation.LOG_END, true).records();
     }
 
-    /** The shard of somebody who reads the partition from its start now. */
+    /** Loads a new shard from the partition's current records. */
     GroupCoordinatorShard freshlyLoaded() {
         return loadedFrom(records());
     }
 
-    /** The shard of somebody who reads the partition from its start after the cleaner has been there. */
+    /** Loads a new shard from the partition's compacted records. */
     GroupCoordinatorShard loadedAfterCompaction() {
         return loadedFrom(CompactedRecords.of(records()));
     }

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of groups and of their offsets while transactions are open that would commit some. */
+/** Tests groups and their offsets while open transactions have pending offset commits. */
 class TransactionalGroupsTest {
     private static final long RETENTION_MS = 60_000;
 
@@ -72,7 +72,7 @@ class TransactionalGroupsTest {
         partition.advanceWatermark(partition.log.logEndOffset());
     }
 
-    /** Which groups and offsets there are, as the shard says and one that reads the partition now. */
+    /** Returns the groups and offsets, and checks that the live shard and a newly loaded one agree. */
     private String found() {
         List<String> live = new ArrayList<>();
         run(shard -> {
@@ -166,7 +166,7 @@ class TransactionalGroupsTest {
 
         // Then
         assertEquals("g Empty, t=5", whileOpen);
-        // What was committed at the beginning of the retention is as old as the record, not as the transaction's end.
+        // The retention starts with the offset's record, not with the end of the transaction.
         assertEquals("", onceCommitted);
         assertEquals("", found());
     }

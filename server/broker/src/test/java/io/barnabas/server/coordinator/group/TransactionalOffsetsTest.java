@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A shard that has led all the time, one that has just read the partition, one that reads it compacted, and a plain rule about the log agree on every
- * offset, whatever was committed in and outside of transactions: of the records of a key that count, the last one holds.
+ * Compares the offsets of a live shard, a newly loaded one, one loaded from the compacted log, and a simple model. They must
+ * agree after any commits inside and outside transactions: the last effective record of a key wins.
  */
 class TransactionalOffsetsTest {
     private static final RecordSerde SERDE = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
@@ -177,7 +177,7 @@ class TransactionalOffsetsTest {
         assertEquals(committedByTheLog(), fetched(partition.freshlyLoaded(), false), when);
     }
 
-    /** All that can be asked. */
+    /** The whole state that requests can read. */
     private String stateOf(GroupCoordinatorShard shard) {
         List<String> groups = new ArrayList<>();
         shard.listGroups(
@@ -213,10 +213,10 @@ class TransactionalOffsetsTest {
         return offsets;
     }
 
-    /** A record of a key that counts. */
+    /** An effective record of a key. */
     private record Counted(long recordOffset, Long value) {}
 
-    /** By the plain rule. */
+    /** The offsets according to the simple model. */
     private Map<String, Long> committedByTheLog() {
         Map<String, Counted> last = new HashMap<>();
         Map<Long, Map<String, Counted>> open = new HashMap<>();
@@ -274,7 +274,7 @@ class TransactionalOffsetsTest {
                 told);
     }
 
-    /** What anybody is told, and what readers of committed records are told. */
+    /** Fetches the offsets without and with the requirement that they are stable. */
     private void tell(List<Map<String, Long>> told) {
         partition.run(
                 shard -> {

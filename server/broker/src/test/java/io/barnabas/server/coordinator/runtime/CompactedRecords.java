@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A log as the broker's cleaner leaves it, by its very rules: everything before the first open transaction cleaned twice,
- * the second time after all that it delays is due.
+ * Compacts a log with the rules of the broker's cleaner. It cleans the records before the first open transaction twice, the
+ * second time after all delete horizons have passed.
  */
 public final class CompactedRecords {
     private final List<AbortedTxn> aborted = new ArrayList<>();

@@ -53,7 +53,7 @@ class LogCleanerTest {
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, Map<String, String>> overrides = new HashMap<>(Map.of("facts", COMPACT));
-    /** Files without records are as old as they were last written. */
+    /** The age of a file without records is that of its last write. */
     private long now = System.currentTimeMillis();
 
     private final Time time = new Time() {
