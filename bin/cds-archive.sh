@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # Makes the class-data archive of one role from its class list: cds-archive.sh ROLE JAVA ARCHIVE LIBS [SQL_JARS]
-# Called by kafka-run-class.sh on the first run with a JDK, and at build time. Nothing fails without it.
+# Called by kafka-run-class.sh on the first run with a JDK, and at build time. The archive is optional.
 role=$1 java=$2 archive=$3 libs=$4
 lock=$archive.lock
 
-# One maker at a time; a lock left by a maker that was killed is an hour old at some point.
+# Only one process makes the archive at a time. A killed process leaves its lock behind, so locks expire after an hour.
 find "$lock" -maxdepth 0 -mmin +60 -exec rmdir {} \; 2>/dev/null
 mkdir "$lock" 2>/dev/null || exit 0
 trap 'rm -f "$archive.$$"; rmdir "$lock" 2>/dev/null' EXIT
 
-# A server is starting, and often others after it. They need the processors first.
+# A server is starting, and others often follow. Wait, so that they get the CPU first.
 case $role in tool | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
 
-# The same class path as at run time; it is checked when the archive is mapped. Only the G1 collector can write heap
-# objects (strings, constant pools, the module graph) into an archive; the serial collector loads them from JDK 17 on.
+# The class path must be the same as at run time, because the JVM checks it when it maps the archive. Only the G1 collector can
+# write heap objects (strings, constant pools, the module graph) into an archive. The serial collector loads them from JDK 17 on.
 class_path=
 jars=("$libs"/*.jar)
 [ "$role" != registry ] || jars+=("$libs"/schemas/*.jar)

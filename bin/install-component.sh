@@ -13,7 +13,7 @@ user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
 say() { printf '%s\n' "$*" >&2; }
 die() { say "$name is not installed: $*"; exit 1; }
 
-# A package of another release does not fit, so each folder has the pom that it was made from.
+# The jars of another release do not fit, so each folder keeps the pom that it was made from.
 has_jars() { [ -f "$1/pom.xml" ] && [ "$(< "$1/pom.xml")" = "$(< "$pom")" ]; }
 
 if [ -z "$name" ] || [ ! -f "$pom" ]; then
@@ -35,7 +35,7 @@ libs=$root/components/$name/libs
 mkdir -p "${libs%/*}" || die "$root cannot be written."
 
 # Everything is made beside the folder and renamed at the end. So an interruption leaves nothing that looks complete.
-# A link is made together with its content, so the lock always names the process that holds it.
+# The lock is a symbolic link, which is created atomically with its target. So it always names the process that holds it.
 lock=$root/components/.$name.lock
 new=$root/components/.$name.$$
 waits=false
@@ -68,7 +68,7 @@ show_progress() {
   if [ $files -gt 0 ]; then { [ -t 2 ] && say; } || say "    $files files downloaded"; fi
 }
 
-rm -rf "$root/components/.$name."[0-9]* # of an installation that was killed
+rm -rf "$root/components/.$name."[0-9]* # left by a killed installation
 say "Installing $name in $libs (once)"
 mkdir "$new" || die "$root/components cannot be written."
 MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# The one run script: finds Java, the class path and the settings, then becomes the JVM. Every other script is an exec line of it.
+# Finds Java, the class path and the settings, then replaces itself with the JVM. The scripts of servers and tools call it.
 #
 #   kafka-run-class.sh [-daemon] [-name NAME] [-loggc] [JVM options...] CLASS [arguments...]
 #   kafka-run-class.sh -cds      makes the class-data archives for this JDK now, instead of in the background of first runs
 #
-# Honoured, as in Apache Kafka: JAVA_HOME, CLASSPATH, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_OPTS,
+# Variables, as in Apache Kafka: JAVA_HOME, CLASSPATH, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_OPTS,
 # KAFKA_LOG4J_OPTS, KAFKA_GC_LOG_OPTS, KAFKA_JMX_OPTS, JMX_PORT, KAFKA_DEBUG, JAVA_DEBUG_PORT, JAVA_DEBUG_OPTS,
 # DEBUG_SUSPEND_FLAG, LOG_DIR.
-# It starts no other process on its way: a tool's start-up time is what its user waits for.
+# The script avoids sub-processes, because they add to the start-up time of every tool.
 
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 [-daemon] [-name servicename] [-loggc] classname [opts]"
   exit 1
 fi
 
-# The folder that holds bin/, without a sub-process; a link to a script leads to the real one.
+# Finds the folder that holds bin/ without a sub-process. A symbolic link to a script is followed.
 self=$0
 while [ -L "$self" ]; do
   link=$(readlink "$self")
@@ -37,7 +37,7 @@ while :; do
   esac
 done
 
-# EXTRA_ARGS of the start scripts may hold options of the JVM; the class follows them.
+# EXTRA_ARGS of the start scripts may hold JVM options. The class follows them.
 jvm_args=()
 while :; do
   case ${1-} in
@@ -70,7 +70,7 @@ case $class in
 esac
 [ -n "$name" ] || name=${class##*.}
 
-# A packaged tree has libs/; a checkout has it where the distribution module put it.
+# A packaged tree has libs/ at its top. A checkout has it in the output of the distribution module.
 libs=$base_dir/libs
 [ -d "$libs" ] || libs=$base_dir/scripts/distribution/target/libs
 if [ ! -d "$libs" ]; then
@@ -78,7 +78,7 @@ if [ ! -d "$libs" ]; then
   exit 1
 fi
 
-# Java 17 or newer. The release file of the JDK answers without a JVM being started.
+# Java 17 or newer is required. The JDK's release file has the version, so no JVM has to start.
 if [ -n "${JAVA_HOME-}" ]; then java=$JAVA_HOME/bin/java; else java=$(command -v java); fi
 if [ -z "$java" ] || [ ! -x "$java" ]; then
   echo "No Java found${JAVA_HOME:+ in JAVA_HOME=$JAVA_HOME}: install a JDK or JRE 17 or newer, or set JAVA_HOME to one." >&2
@@ -116,7 +116,7 @@ fi
 
 : "${LOG_DIR:=$base_dir/logs}"
 
-# What the process is decides its defaults: servers log into LOG_DIR and live long, tools speak on stderr and are gone.
+# The role selects the defaults. Servers run for a long time and log to LOG_DIR. Tools run briefly and log to stderr.
 case $class in
   kafka.Kafka) role=broker ;;
   *QuorumPeerMain) role=zookeeper ;;
@@ -133,7 +133,7 @@ case $class in
   org.apache.kafka.connect.* | *.ConnectPluginPath) libs=$("$bin_dir/install-component.sh" connect) || exit 1 ;;
 esac
 
-# What the user sets in a variable is several words; what is made here may hold a path with spaces and is an array.
+# The user's variables are split into words. Options made here are arrays, because their paths may contain spaces.
 log4j_opts=()
 if [ -z "${KAFKA_LOG4J_OPTS-}" ]; then
   case $role in
@@ -146,15 +146,15 @@ if [ -z "${KAFKA_LOG4J_OPTS-}" ]; then
 fi
 if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   if [[ $role = tool || $role = sql ]]; then
-    # G1 because only it maps the heap objects of the class-data archive on JDK 17, a fifth of a command's CPU time; its
-    # threads are made when there is work. No jps entry, and no optimizing compiler: a command is over before they pay, but
-    # for those that measure how fast they can go.
+    # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
+    # its threads on demand. Commands end too soon to gain from a jps entry or from the optimizing compiler. Only the performance
+    # tests keep that compiler.
     KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseG1GC -XX:-UsePerfData"
     case $class in *Performance) ;; *) KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:TieredStopAtLevel=1" ;; esac
   else
-    # The serial collector: little lives long in a broker (1 GB through it leaves 6 MB), so pauses are a millisecond, and it
-    # needs no threads and no memory of its own. A broker with a heap of gigabytes wants -XX:+UseG1GC here.
-    # Out of memory in one thread leaves a server that answers some and not others: end at once, the logs recover.
+    # A broker has few long-lived objects (6 MB after 1 GB of traffic), so the serial collector pauses for a millisecond. It needs
+    # no threads and no memory of its own. Use -XX:+UseG1GC for a broker with a heap of gigabytes. After an OutOfMemoryError a
+    # server would answer only some requests, so it exits at once. The next start recovers the logs.
     KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError"
     # Compiling took two fifths of the CPU time until the first answer. So a method is interpreted twice as long as usual.
     # The thresholds of the optimizing compiler stay: code that waits for it collects profiles, and runs at half the speed.
@@ -170,7 +170,7 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
       KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$cipher_class::*,0.05"
     done
   fi
-  # Netty records a stack trace for one buffer in 128 to find leaks; tests do that, a broker at work need not.
+  # To find leaks, Netty records a stack trace for one buffer in 128. Only tests need that.
   [ $role = broker ] && KAFKA_JVM_PERFORMANCE_OPTS+=" -Dio.netty.leakDetection.level=disabled"
   # Netty's events for the flight recorder make the JVM load all of the recorder when the first buffer is allocated: 0.1 s.
   KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
@@ -180,14 +180,14 @@ if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
   if [ $role = connect ]; then KAFKA_HEAP_OPTS="-Xms32M -Xmx2G"; else KAFKA_HEAP_OPTS="-Xmx256M"; fi
 fi
 
-# One class path in one order, so that the archive's check of it holds. The user's CLASSPATH comes last.
+# The class path always has the same order, because the JVM compares it with the archive's. The user's CLASSPATH comes last.
 class_path=
 archive=$libs/cds/$role-$java_version$java_build.jsa
 fresh=true
 jars=("$libs"/*.jar)
-# Libraries for schemas: for the registry, and for the console tools with the formatter and the reader of Confluent's names.
+# The registry needs the libraries for schemas. So do the console tools with Confluent's formatter or reader.
 case "$role $*" in registry\ * | *io.confluent.kafka.formatter.*) jars+=("$libs"/schemas/*.jar) ;; esac
-# Topics as tables.
+# The jars that present topics as tables.
 [ $role != sql ] || jars+=("$sql_jars"/*.jar)
 for jar in "${jars[@]}"; do
   class_path+=${class_path:+:}$jar
@@ -195,9 +195,9 @@ for jar in "${jars[@]}"; do
 done
 class_path+=${CLASSPATH:+:$CLASSPATH}
 
-# The class-data archive of this role: made once per JDK by cds-archive.sh, mapped at every start, optional. The JVM checks
-# it and, when it does not fit, goes on without it; -Xlog keeps that, and every other warning of the JVM, off stdout.
-# Relocation would copy and patch all of it at each start: 50 ms and 20 MB, for addresses that are harder to guess.
+# cds-archive.sh makes the class-data archive of this role once per JDK, and every start maps it. If the archive does not fit, the
+# JVM continues without it. -Xlog keeps that warning and all others of the JVM off stdout. Relocation is off: it makes addresses
+# harder to guess, but copies and patches the archive at each start (50 ms and 20 MB).
 cds_opts=()
 if [ -r "$archive" ] && $fresh; then
   cds_opts=("-XX:SharedArchiveFile=$archive" -Xshare:auto
@@ -222,7 +222,7 @@ $log_gc || KAFKA_GC_LOG_OPTS=
 
 jmx_opts=${KAFKA_JMX_OPTS-}
 if [ $role = tool ]; then
-  # In a broker's container, tools inherit its port. It is taken, and the JVM would refuse to start.
+  # Tools in a broker's container inherit its JMX port. The port is in use, so their JVM would refuse to start.
   jmx_opts=
 elif [ -n "${JMX_PORT-}" ]; then
   jmx=-Dcom.sun.management.jmxremote
@@ -237,7 +237,7 @@ if [ -n "${KAFKA_DEBUG-}" ]; then
   KAFKA_OPTS="$JAVA_DEBUG_OPTS ${KAFKA_OPTS-}"
 fi
 
-# glibc keeps a malloc arena per thread, tens of MB of address space nobody reads; two are enough here.
+# glibc keeps a malloc arena per thread, each with tens of MB of unused address space. Two arenas are enough here.
 export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
 
 # Unquoted on purpose: each of these holds several options.

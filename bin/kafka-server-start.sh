@@ -6,7 +6,7 @@ if [ $# -lt 1 ]; then
 fi
 if [ "x$KAFKA_HEAP_OPTS" = "x" ]; then
     export KAFKA_HEAP_OPTS="-Xmx1G -Xms1G"
-    # Container images edit Apache's line above with sed. While nobody has edited it, a broker begins small.
+    # Container images edit Apache's line above with sed. If the line is unchanged, the broker starts with a small heap.
     # The brackets keep sed from finding its text here as well.
     case $KAFKA_HEAP_OPTS in -Xmx[1]G\ -Xms[1]G) KAFKA_HEAP_OPTS="-Xms24M -Xmx1G" ;; esac
 fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Asks every broker of this machine to stop cleanly: a signal (SIGNAL, TERM by default), nothing harder.
+# Stops every broker on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
 pids=$(ps ax | grep ' kafka\.Kafka ' | grep java | grep -v grep | awk '{print $1}')
 if [ -z "$pids" ]; then
   echo "No kafka server to stop"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# From nothing to events read back, in one command: builds if needed, starts ZooKeeper and a broker, creates the topic
-# 'orders', writes events and reads them again. Run it again as often as you like; it uses what already runs.
+# Builds if needed, starts ZooKeeper and a broker, creates the topic 'orders', writes events and reads them back. The script can
+# run again at any time. It uses the servers that are already running.
 set -u
 bin_dir=$(cd "$(dirname "$0")" && pwd)
 base_dir=$(cd "$bin_dir/.." && pwd)
@@ -20,7 +20,7 @@ property() {
 
 listens() { (exec 3<>"/dev/tcp/$1/$2") 2>/dev/null; }
 
-# holder PORT: who has the port, as far as this user may know.
+# holder PORT: prints the process that listens on the port, if this user can see it.
 holder() {
   local line
   line=$(ss -Hltnp "sport = :$1" 2>/dev/null || netstat -tlnp 2>/dev/null | grep ":$1 ")
@@ -36,10 +36,10 @@ is_zookeeper() {
 
 answers() { timeout 10 "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
 
-# runs PATTERN: whether a server of this very tree is among the processes.
+# runs PATTERN: whether a server from this tree is running.
 runs() { ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
 
-# wait_until DESCRIPTION PATTERN LOG COMMAND...: progress on one line; a process that died is not waited for.
+# wait_until DESCRIPTION PATTERN LOG COMMAND...: shows progress on one line. The wait ends early if the process dies.
 wait_until() {
   local what=$1 pattern=$2 log=$3 deadline=$((SECONDS + wait_seconds)) dots=0
   shift 3
@@ -47,7 +47,7 @@ wait_until() {
   until "$@"; do
     printf '.'
     dots=$((dots + 1))
-    # The start script becomes the JVM at once; give it a moment to show before calling it dead.
+    # The start script needs a moment to become the JVM. Until then, a missing process does not count as dead.
     if [ $dots -gt 5 ] && ! runs "$pattern"; then
       printf ' ended\n'
       tail -n 15 "$log" >&2

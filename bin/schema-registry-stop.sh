@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Asks every schema registry of this machine to stop cleanly: a signal (SIGNAL, TERM by default), nothing harder.
+# Stops every schema registry on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
 pids=$(ps ax | grep ' io\.barnabas\.registry\.SchemaRegistryMain ' | grep java | grep -v grep | awk '{print $1}')
 if [ -z "$pids" ]; then
   echo "No schema registry to stop"

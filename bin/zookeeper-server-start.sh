@@ -6,12 +6,12 @@ if [ $# -lt 1 ]; then
 fi
 if [ "x$KAFKA_HEAP_OPTS" = "x" ]; then
     export KAFKA_HEAP_OPTS="-Xmx512M -Xms512M"
-    # Apache's line, and a smaller default while nobody has edited it: see kafka-server-start.sh.
+    # Apache's line, with a smaller default if the line is unchanged. See kafka-server-start.sh.
     case $KAFKA_HEAP_OPTS in -Xmx[5]12M\ -Xms[5]12M) KAFKA_HEAP_OPTS="-Xms16M -Xmx256M" ;; esac
 fi
 EXTRA_ARGS=${EXTRA_ARGS-'-name zookeeper -loggc'}
 [ "$1" = -daemon ] && { EXTRA_ARGS="-daemon $EXTRA_ARGS"; shift; }
-# The launcher is ours; the word people look for among the processes is ZooKeeper's.
+# The main class is ours. This property puts ZooKeeper's class name on the command line, where people search for it.
 export KAFKA_OPTS="-Dzookeeper.main=org.apache.zookeeper.server.quorum.QuorumPeerMain ${KAFKA_OPTS-}"
 # shellcheck disable=SC2086
 exec "$(dirname "$0")/kafka-run-class.sh" $EXTRA_ARGS io.barnabas.coordination.zookeeper.QuorumPeerMain "$@"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Asks every ZooKeeper server of this machine to stop cleanly: a signal (SIGNAL, TERM by default), nothing harder.
+# Stops every ZooKeeper server on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
 pids=$(ps ax | grep 'QuorumPeerMain' | grep java | grep -v grep | awk '{print $1}')
 if [ -z "$pids" ]; then
   echo "No zookeeper server to stop"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Runs each role of the product once, for real, and writes down the classes it loaded: list-classes.sh LIBS
+# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS
 #
-# A ZooKeeper, a broker, a topic, a producer and a consumer on loopback, in a folder of their own, gone afterwards.
-# LIBS/cds/{zookeeper,broker,registry,tool}.classlist is what bin/cds-archive.sh makes start-up archives of, on whichever JDK
-# the product meets. It is also the first smoke test of a package: what cannot start, cannot be packed.
+# It runs ZooKeeper, a broker, a producer and a consumer on loopback, in a temporary folder.
+# bin/cds-archive.sh makes start-up archives from LIBS/cds/{zookeeper,broker,registry,tool}.classlist, for any JDK.
+# This is also the first smoke test of a package: the build fails if a role cannot start.
 set -u
 libs=$1
 base_dir=$(cd "$(dirname "$0")/../.." && pwd)
@@ -39,7 +39,7 @@ free_port() {
   return 1
 }
 
-# wait_for PORT PID NAME: until it listens, at most 30 s, and no longer than the process lives.
+# wait_for PORT PID NAME: waits up to 30 s until the port is open. The wait ends early if the process exits.
 wait_for() {
   local deadline=$((SECONDS + 30))
   until listens "$1"; do
@@ -68,7 +68,7 @@ KAFKA_OPTS="-XX:DumpLoadedClassList=$libs/cds/registry.classlist" \
   "$bin/schema-registry-start.sh" "$work/registry.properties" > "$work/registry.out" 2>&1 &
 registry_pid=$!
 
-# register: one Avro schema, without a program that may be missing.
+# register: registers one Avro schema. It does not use curl, which may be missing.
 register() (
   exec 3<>"/dev/tcp/127.0.0.1/$registry_port" || exit 1
   schema='{"schema":"{\"type\":\"record\",\"name\":\"A\",\"fields\":[{\"name\":\"a\",\"type\":\"string\"}]}"}'
@@ -76,7 +76,7 @@ register() (
   grep -aq '200 OK' <&3
 )
 
-# metrics: one scrape, without a program that may be missing.
+# metrics: reads the metrics once. It does not use curl, which may be missing.
 metrics() (
   exec 3<>"/dev/tcp/127.0.0.1/$http_port" || exit 1
   printf 'GET /metrics HTTP/1.0\r\nAccept-Encoding: gzip\r\n\r\n' >&3
@@ -135,7 +135,7 @@ run_tool kafka-verifiable-consumer.sh --topic classes --group-id verifiable --ma
 for segment in "$work"/data/classes-0/*.log; do
   run kafka-dump-log.sh --print-data-log --files "$segment"
 done
-# A mistake as well: saying so takes the classes of logging, which a command that works never loads.
+# Also runs a command that fails. Its error message loads the logging classes, which a successful command never needs.
 KAFKA_OPTS="-XX:DumpLoadedClassList=$work/tool-mistake.classlist" \
   timeout 30 "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
@@ -149,5 +149,5 @@ for role in zookeeper broker registry tool; do
   [ -s "$libs/cds/$role.classlist" ] || fail "no class list of the role $role was written"
 done
 
-# The archives for the JDK that builds, so that a checkout starts fast from its first command. Others are made on demand.
+# Makes the archives for the JDK of the build, so that even the first command starts fast. Other JDKs get theirs on demand.
 "$bin/kafka-run-class.sh" -cds > "$work/cds.out" 2>&1 || fail "the class-data archives cannot be made"

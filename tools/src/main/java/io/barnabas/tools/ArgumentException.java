@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** The arguments of a command do not fit its {@link ArgumentParser}, or ask for help. */
+/** The arguments of a command do not fit its {@link ArgumentParser}, or they request help. */
 public final class ArgumentException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
@@ -46,7 +46,7 @@ public final class ArgumentException extends CommandFailure {
         return new ArgumentException("ambiguous option: " + name + " could match " + names);
     }
 
-    /** Whether nothing is wrong: the user asks how the command is used. */
+    /** Whether the user has requested help, which is not an error. */
     public boolean isHelp() {
         return help;
     }

@@ -21,7 +21,7 @@ public abstract class ArgumentTool extends Tool {
     /**
      * Does the work.
      *
-     * @throws ArgumentException when the arguments do not add up
+     * @throws ArgumentException when the arguments are inconsistent
      */
     protected abstract int run(Arguments arguments);
 
@@ -55,7 +55,7 @@ public abstract class ArgumentTool extends Tool {
         return FAILURE;
     }
 
-    /** Apache's command lets these reach the end of its main method; the line is the one the JVM prints then. */
+    /** Prints the line that the JVM prints for an uncaught exception, because Apache's command does not catch these. */
     protected final int printUncaught(Throwable e) {
         err.println("Exception in thread \"main\" " + kafkaText(e));
         hint(e);

@@ -33,7 +33,7 @@ public final class ConsoleConsumer extends Tool {
     private static final String TIMEOUT = "org.apache.kafka.common.errors.TimeoutException";
     private static final long EXIT_WAIT_MS = 5000;
     private static final int OUTPUT_BUFFER_BYTES = 1 << 16;
-    /** So that a wait without an end is still a wait the clock can count. */
+    /** Caps an unlimited wait, so that its deadline does not overflow. */
     private static final long LONGEST_WAIT_MS = Integer.MAX_VALUE;
 
     private final ConsoleConsumerOptions commandLine = new ConsoleConsumerOptions();
@@ -83,7 +83,7 @@ public final class ConsoleConsumer extends Tool {
         return consume(formatter);
     }
 
-    /** Apache's command lets these reach the end of its main method; the line is the one the JVM prints then. */
+    /** Prints the line that the JVM prints for an uncaught exception, because Apache's command does not catch these. */
     private int printUncaught(Exception e) {
         err.println("Exception in thread \"main\" " + kafkaText(e));
         return FAILURE;
@@ -122,7 +122,7 @@ public final class ConsoleConsumer extends Tool {
         }
     }
 
-    /** Ctrl-C: what has been shown is counted before the process ends. */
+    /** Handles Ctrl-C. It waits until the number of printed records has been reported. */
     private void stop(Consumer<byte[], byte[]> consumer) {
         consumer.wakeup();
         try {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The command line of {@code kafka-console-consumer.sh}, and the consumer settings it amounts to. */
+/** The command line of {@code kafka-console-consumer.sh}, and the resulting consumer settings. */
 final class ConsoleConsumerOptions {
     static final long EARLIEST = -2;
     static final long LATEST = -1;

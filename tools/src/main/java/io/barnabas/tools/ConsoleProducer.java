@@ -112,7 +112,7 @@ public final class ConsoleProducer extends Tool {
         return unreachable == null ? SUCCESS : unreachable(unreachable);
     }
 
-    /** The line being typed is waited for in a read that nothing can interrupt: the process ends instead. */
+    /** Exits the process, because the main thread is blocked in a read of the input that cannot be interrupted. */
     private void endWhileSomebodyTypes(ApiException failure) {
         Thread ending = new Thread(
                 () -> {
@@ -162,7 +162,9 @@ public final class ConsoleProducer extends Tool {
         }
     }
 
-    /** A thousand records that fail for one reason need one hint. On the producer's own thread. */
+    /**
+     * Prints a hint unless it repeats the last one, because many records can fail for one reason. Runs on the producer's thread.
+     */
     private void hintOnce(String cure) {
         if (cure != null && !cure.equals(lastHint)) {
             lastHint = cure;

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The command line of {@code kafka-console-producer.sh}, and the producer settings it amounts to. */
+/** The command line of {@code kafka-console-producer.sh}, and the resulting producer settings. */
 final class ConsoleProducerOptions {
     private static final String LINE_READER = "kafka.tools.ConsoleProducer$LineMessageReader";
     /** The name in documents and scripts for Confluent's tool. */
@@ -31,9 +31,7 @@ final class ConsoleProducerOptions {
         return options;
     }
 
-    /**
-     * @throws UsageException when something needed is missing or no server can be made out
-     */
+    /** @throws UsageException when a required option is missing or no server is found */
     void check(PrintStream err) {
         if (!Bootstrap.isGiven(options)) {
             throw new UsageException("Missing required option(s) [bootstrap-server]");
@@ -74,7 +72,7 @@ final class ConsoleProducerOptions {
         return settings;
     }
 
-    /** The settings of the producer: what was set by name wins over a file, and both over this tool's defaults. */
+    /** The settings of the producer. Options override the file, and both override this tool's defaults. */
     Map<String, String> producerSettings() throws IOException {
         Map<String, String> settings = options.has("producer.config")
                 ? Tool.propertiesFrom(options.value("producer.config"))

@@ -26,7 +26,7 @@ record CoordinatorRecord(short version, MessageReader fields) {
         UNKNOWN
     }
 
-    /** Reads what. */
+    /** Reads a key or value in the given version. */
     @FunctionalInterface
     interface Reading<T> {
         T read(MessageReader reader, short version);

@@ -127,7 +127,7 @@ abstract class CoordinatorTextFormatter implements MessageFormatter {
                 + ", supportedProtocols=List(" + group.protocol() + "))";
     }
 
-    /** A partition that is found in a hash table where Apache's is. */
+    /** A partition with the hash code of Apache's class, so that a hash table has the same order. */
     private record Partition(String topic, int number) {
         @Override
         public int hashCode() {

@@ -79,7 +79,7 @@ public final class Hints {
         };
     }
 
-    /** What to do about a topic that is not there. */
+    /** Returns the advice for a topic that does not exist. */
     public static String ofMissingTopic(String topic, Collection<String> known) {
         String meant = nearest(topic, known);
         return meant == null ? of(Errors.UNKNOWN_TOPIC_OR_PARTITION) : "did you mean the topic '" + meant + "'?";
@@ -104,7 +104,7 @@ public final class Hints {
         return nearest;
     }
 
-    /** Letters to insert, delete, change or swap with the next to make one of the other (Damerau-Levenshtein). */
+    /** The number of insertions, deletions, changes and adjacent swaps between two words (Damerau-Levenshtein distance). */
     static int slips(String one, String other) {
         int[][] least = new int[one.length() + 1][other.length() + 1];
         for (int i = 0; i <= one.length(); i++) {

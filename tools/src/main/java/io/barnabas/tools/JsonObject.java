@@ -3,7 +3,7 @@ package io.barnabas.tools;
 import java.util.Base64;
 import java.util.List;
 
-/** An object of compact JSON in the making, its fields in the order they are added. */
+/** Builds a compact JSON object. The fields stay in the order in which they are added. */
 public final class JsonObject {
     private static final String HEX = "0123456789ABCDEF";
 

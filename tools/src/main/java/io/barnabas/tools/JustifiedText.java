@@ -2,13 +2,13 @@ package io.barnabas.tools;
 
 import java.text.BreakIterator;
 
-/** Text in lines whose right edge is as straight as the left one, as some commands print their mistakes. */
+/** Justifies text, because some of Apache's commands print their errors in that form. */
 public final class JustifiedText {
     private static final int WIDTH = 75;
 
     private JustifiedText() {}
 
-    /** The text in lines of at most 75 characters where it can be broken, without an end of line. */
+    /** Breaks the text into lines of at most 75 characters where possible. The last line has no line break. */
     public static String of(String text) {
         BreakIterator breaks = BreakIterator.getLineInstance();
         breaks.setText(text);
@@ -17,7 +17,7 @@ public final class JustifiedText {
         int start = breaks.first();
         for (int end = breaks.next(); end != BreakIterator.DONE; end = breaks.next()) {
             String piece = text.substring(start, end);
-            // The end of the last line takes a place of its own.
+            // The line break after the last line counts as one character.
             int width = piece.length() + (end == text.length() ? 1 : 0);
             if (line.length() + width > WIDTH) {
                 lines.append(widened(line.toString().strip())).append('\n');
@@ -29,7 +29,7 @@ public final class JustifiedText {
         return lines.append(line).toString();
     }
 
-    /** Puts the blanks that are missing into the gaps, the odd ones in the middle. */
+    /** Pads the line to its full width by widening the gaps. Leftover spaces go into the middle gaps. */
     private static String widened(String line) {
         int gaps = 0;
         for (int i = 1; i < line.length(); i++) {

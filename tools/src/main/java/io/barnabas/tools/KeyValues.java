@@ -8,7 +8,7 @@ import java.util.Map;
 public final class KeyValues {
     private KeyValues() {}
 
-    /** The pairs in order; a later one of the same key wins, and one without a value has the empty one. */
+    /** Returns the pairs in order. The last pair of a key wins. A key without a value gets the empty string. */
     public static Map<String, String> parse(List<String> pairs) {
         Map<String, String> values = new LinkedHashMap<>();
         for (String pair : pairs) {

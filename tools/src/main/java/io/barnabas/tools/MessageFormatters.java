@@ -49,7 +49,7 @@ public final class MessageFormatters {
         };
     }
 
-    /** The name of today for an old one; the old formatters of internal topics stay what they are. */
+    /** Maps an old class name to the current one. The old formatters of internal topics keep their names. */
     private static String current(String name, PrintStream err) {
         String now =
                 switch (name) {

@@ -55,7 +55,7 @@ public final class OptionException extends CommandFailure {
                 null);
     }
 
-    /** Whether the command line cannot be read at all, as against an option that cannot be used. */
+    /** Whether the command line cannot be parsed, as opposed to having an option with an unusable value. */
     public boolean isAboutGrammar() {
         return grammar;
     }

@@ -32,7 +32,7 @@ public final class Options {
                 .aritySatisfiedByAttachedOptionParam(true);
     }
 
-    /** Options that are there or not. */
+    /** Adds options without an argument. */
     public Options flags(String... names) {
         for (String name : names) {
             add(name, OptionSpec.builder("--" + name, "-" + name).arity("0").type(boolean.class), false);
@@ -40,7 +40,7 @@ public final class Options {
         return this;
     }
 
-    /** Options with an argument; repeatable, since it is {@link #value} that refuses a second one. */
+    /** Adds options with an argument. The parser accepts repeats, and {@link #value} refuses them. */
     public Options arguments(String... names) {
         for (String name : names) {
             add(name, repeatable(name).arity("1"), true);

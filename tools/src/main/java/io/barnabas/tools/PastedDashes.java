@@ -1,14 +1,13 @@
 package io.barnabas.tools;
 
 /**
- * Understands options that were pasted from a document whose typesetting turned {@code --topic} into an en dash, an em
- * dash or a hyphen of another kind. Only the start of an argument that then reads like an option is touched, so that
- * values stay what they are.
+ * Repairs options that were pasted from a document whose typesetting replaced the hyphens of {@code --topic} with another dash.
+ * It changes only the start of an argument that then looks like an option, so values stay unchanged.
  */
 public final class PastedDashes {
     /**
-     * Hyphen, non-breaking hyphen, figure dash, en dash, em dash, horizontal bar, minus sign, and their small and full-
-     * width kin.
+     * Hyphen, non-breaking hyphen, figure dash, en dash, em dash, horizontal bar, minus sign, and their small and full-width
+     * forms.
      */
     private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uFE58\uFE63\uFF0D";
     /** What Java shows for each byte of such a dash where the locale is plain ASCII. */
@@ -16,7 +15,7 @@ public final class PastedDashes {
 
     private PastedDashes() {}
 
-    /** The arguments with plain hyphens; the same array when there was nothing to do. */
+    /** Returns the arguments with plain hyphens, or the same array if nothing has changed. */
     public static String[] understand(String[] args) {
         String[] result = args;
         for (int i = 0; i < args.length; i++) {

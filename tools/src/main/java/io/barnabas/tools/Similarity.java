@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /** Finds the option that the user probably meant. */
 final class Similarity {
-    /** Words further apart than this have nothing to do with each other. */
+    /** Words with a larger distance are not similar. */
     private static final int LIMIT = 7;
 
     private static final int SUBSTITUTION = 2;

@@ -45,7 +45,7 @@ public abstract class Tool {
     /** Does the work and returns the exit status. */
     public abstract int run(String[] args);
 
-    /** The end of a {@code main}: everything printed, then the exit status. */
+    /** Runs the tool from {@code main}, flushes its output and exits with its status. */
     public static void exit(Tool tool, String[] args) {
         int status = tool.run(args);
         tool.out.flush();
@@ -53,14 +53,14 @@ public abstract class Tool {
         System.exit(status);
     }
 
-    /** Prints what is wrong, or what the tool is for, and then how to use it. */
+    /** Prints the error or the tool's description, and then the usage text. */
     public final int printUsage(String message) {
         err.println(message);
         err.print(usage());
         return FAILURE;
     }
 
-    /** Prints what is wrong with the command line, how to use the tool, and, last and so in sight, what was probably meant. */
+    /** Prints the error in the command line, then the usage text, then a hint. The hint comes last so that it stays visible. */
     public final int printUsage(RuntimeException mistake) {
         printUsage(mistake.getMessage());
         hint(mistake);
@@ -116,8 +116,8 @@ public abstract class Tool {
     }
 
     /**
-     * Makes a client's settings those of a command: it ends in a few seconds when every server refuses to talk to
-     * it, and loads no logging before there is something to log.
+     * Adapts a client to a command. The client then gives up after a few seconds if all servers refuse connections, and loads the
+     * logging backend only when it has something to log.
      */
     public static void suitCommand(Map<String, String> settings) {
         settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, BOOTSTRAP_TIMEOUT_MS);
@@ -154,7 +154,7 @@ public abstract class Tool {
         return failure.getClass().getName();
     }
 
-    /** Why no broker could be reached, and what to check. */
+    /** Prints why no broker could be reached, and what to check. */
     public final void advise(BootstrapException failure) {
         ConnectionAdvice.of(failure).forEach(err::println);
     }

@@ -3,7 +3,7 @@ package io.barnabas.tools;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command line of {@code kafka-topics.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-topics.sh}. */
 final class TopicCommandOptions {
     private static final List<String> ACTIONS = List.of("create", "list", "alter", "describe", "delete");
     private static final List<String> REPORTS = List.of(
@@ -91,7 +91,7 @@ final class TopicCommandOptions {
         onlyWith("exclude-internal", List.of(), "list", "describe");
     }
 
-    /** The option belongs to some actions and excludes other options. */
+    /** Refuses the option unless it is used with one of these actions and with none of the options in {@code never}. */
     private void onlyWith(String option, List<String> never, String... actions) {
         List<String> refused = new ArrayList<>(ACTIONS);
         refused.removeAll(List.of(actions));

@@ -42,7 +42,7 @@ final class TopicDescriber {
                 || options.has("at-min-isr-partitions");
     }
 
-    /** Describes topics, whose order is left to chance as in Kafka. */
+    /** Describes topics. As in Kafka, their order is unspecified. */
     void describe(Collection<TopicDescription> topics) throws ExecutionException, InterruptedException {
         List<ConfigResource> resources = new ArrayList<>();
         List<TopicPartition> partitions = new ArrayList<>();
@@ -54,7 +54,7 @@ final class TopicDescriber {
         if (resources.isEmpty()) {
             return;
         }
-        // All three questions are on their way before the first answer is waited for.
+        // All three requests are sent before the first wait for a response.
         Map<ConfigResource, CompletableFuture<Config>> configs = admin.describeConfigs(resources);
         CompletableFuture<Map<TopicPartition, PartitionReassignment>> reassignments =
                 admin.listPartitionReassignments(partitions);
@@ -141,7 +141,7 @@ final class TopicDescriber {
         return Integer.parseInt(config.get(MIN_ISR).value());
     }
 
-    /** While replicas are being added, those do not count yet. */
+    /** Returns the replication factor without the replicas that are being added. */
     private static int replicationFactor(TopicPartitionInfo partition, PartitionReassignment reassignment) {
         boolean moving = reassignment != null
                 && (!reassignment.addingReplicas().isEmpty()
@@ -163,7 +163,7 @@ final class TopicDescriber {
             line.append("\tAdding Replicas: ").append(joined(reassignment.addingReplicas()));
             line.append("\tRemoving Replicas: ").append(joined(reassignment.removingReplicas()));
         }
-        // Eligible leader replicas (KIP-966) are KRaft's; a cluster with ZooKeeper never has them.
+        // Eligible leader replicas (KIP-966) exist only with KRaft.
         return line.append("\tElr: N/A\tLastKnownElr: N/A").toString();
     }
 

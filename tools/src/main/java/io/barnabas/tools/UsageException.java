@@ -1,6 +1,6 @@
 package io.barnabas.tools;
 
-/** The command line does not add up: the tool prints the message, then its usage text, and exits with 1. */
+/** The command line is invalid. The tool prints the message and its usage text, and exits with 1. */
 public final class UsageException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

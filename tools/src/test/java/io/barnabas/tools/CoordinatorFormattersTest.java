@@ -17,9 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Records of the coordinators' topics and what the formatters of Apache Kafka 3.9.1 show for them: the file holds, for
- * each, key and value and the output of the formatters for offsets, groups and transactions, in the old form and in the
- * new; {@code !} stands before a failure.
+ * Compares the formatters with those of Apache Kafka 3.9.1 on records of the coordinators' topics. For each record, the file has
+ * the key, the value, and the output of the old and new formatters for offsets, groups and transactions. {@code !} marks a
+ * failure.
  */
 class CoordinatorFormattersTest {
     private static final String[] NAMES = {

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Command lines that need no broker, and what Apache Kafka 3.9.1's own commands print for them: the files
- * {@code <tool>.transcript} hold its recorded output without stack frames, {@code <usage>} standing for the usage text,
- * which is a file of its own, and {@code <synopsis>} for the part of it above the first empty line.
+ * Compares tools with Apache Kafka 3.9.1's commands on command lines that need no broker. The files {@code <tool>.transcript}
+ * hold Apache's recorded output without stack frames. In them, {@code <usage>} stands for the usage text, which has its own file.
+ * {@code <synopsis>} stands for the part of it above the first empty line.
  */
 public final class Transcripts {
-    /** Apache's commands give none. */
+    /** Matches hints, which Apache's commands do not print. */
     private static final Pattern HINT = Pattern.compile("(?m)^" + Hints.PREFIX + ".*\n");
 
     private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|(\\S+)");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class UsageTest {
     private static final Pattern OPTION = Pattern.compile("(?m)^--([a-z][a-z.-]*)");
-    /** Options of older documents: understood, not advertised. */
+    /** Options from older documents. They are accepted, but the usage text does not list them. */
     private static final Set<String> LEGACY = Set.of("zookeeper", "broker-list");
 
     static Stream<Arguments> tools() {

@@ -24,10 +24,10 @@ public final class BootstrapException extends ApiException {
     }
 
     /**
-     * One server's story.
+     * The failure of one server.
      *
      * @param server {@code host:port}
-     * @param cause what happened last
+     * @param cause the cause of the last failure
      */
     public record Failure(String server, Cause cause) {}
 

@@ -15,9 +15,9 @@ public final class BootstrapServers {
     private BootstrapServers() {}
 
     /**
-     * The servers as nodes -1, -2 and so on. Names that cannot be resolved are warned about and left out.
+     * Returns the servers as nodes -1, -2 and so on. It skips names that cannot be resolved, with a warning.
      *
-     * @param servers {@code host:port} each; a scheme before the host does not count
+     * @param servers {@code host:port} each; a scheme before the host is ignored
      * @throws ConfigException when one is malformed or none is left
      */
     public static List<Node> resolve(List<String> servers, ClientLogger log) {

@@ -68,7 +68,7 @@ public final class ClientConfigs {
     }
 
     /**
-     * What the network needs of the parsed settings.
+     * Extracts the network settings from the parsed values.
      *
      * @throws io.barnabas.common.config.ConfigException if the security settings cannot be used
      */
@@ -99,7 +99,7 @@ public final class ClientConfigs {
         return new Backoff(durationMs(values, RETRY_BACKOFF_MS), durationMs(values, RETRY_BACKOFF_MAX_MS));
     }
 
-    /** A setting that is a duration, in ms: bounded, because deadlines are sums. */
+    /** Returns a duration setting in ms. It is capped, so that a deadline computed from it cannot overflow. */
     public static long durationMs(Map<String, Object> values, String key) {
         return Durations.bounded((Long) values.get(key));
     }

@@ -27,7 +27,7 @@ public final class ClientLogger {
         logger(logger).warn("{}{}", prefix, text);
     }
 
-    /** With the names and the texts of a failure and its cause in the next lines, as Kafka's clients print them. */
+    /** Logs a warning. The next lines have the name and message of the failure and of its cause, as in Kafka's clients. */
     public void warn(String logger, String text, ApiException failure) {
         logger(logger).warn(prefix + text, new Shown(failure));
     }
@@ -36,14 +36,12 @@ public final class ClientLogger {
         logger(logger).error("{}{}", prefix, text);
     }
 
-    /** With a stack trace: for bugs, not for what a peer or a user did. */
+    /** Logs an error with a stack trace. Use it for bugs, not for mistakes of a peer or a user. */
     public void error(String logger, String text, Throwable bug) {
         logger(logger).error(prefix + text, bug);
     }
 
-    /**
-     * One thread at a time: SLF4J complains on stderr when a second thread uses it while the backend is being bound.
-     */
+    /** Synchronized because SLF4J complains on stderr if a second thread uses it while the backend is being bound. */
     private static synchronized Logger logger(String name) {
         return LoggerFactory.getLogger(name);
     }

@@ -31,7 +31,7 @@ public record ClientRequest(
         ApiMessage in(short version);
     }
 
-    /** In any version of the spec. */
+    /** Creates a request that may use any version of the spec. */
     public ClientRequest(
             int nodeId,
             ApiKeys api,

@@ -23,7 +23,7 @@ public record ClientResponse(int nodeId, ApiMessage body, short version, int cor
         return failure != null;
     }
 
-    /** The answer as its class. */
+    /** Returns the response body, cast to its class. */
     @SuppressWarnings("unchecked")
     public <T extends ApiMessage> T as() {
         return (T) body;

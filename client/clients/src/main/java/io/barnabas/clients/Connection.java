@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import javax.net.ssl.SSLEngine;
 
-/** A connection to one node: the socket, what waits to be written, and what waits for an answer, oldest first. */
+/** A connection to one node. It holds the socket, the unwritten frames and the in-flight requests, oldest first. */
 final class Connection {
     /** The state of a connection. */
     enum State {
@@ -27,7 +27,7 @@ final class Connection {
         CLOSED
     }
 
-    /** A frame the socket has not taken whole. */
+    /** A frame that is not completely written to the socket yet. */
     private record Unwritten(ByteBuffer[] frame, InFlight request) {}
 
     private Node node;
@@ -86,8 +86,7 @@ final class Connection {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             buffers.applyTo(channel);
-            // The selector also reports a connection that is accepted or refused at once, so there is one path for
-            // every outcome.
+            // The selector also reports an immediate success or refusal, so all outcomes take the same path.
             channel.connect(address);
             TlsChannel tls = engine == null ? null : new TlsChannel(channel, engine);
             return new Connection(node, address, channel, tls, selector, nowMs);
@@ -116,7 +115,7 @@ final class Connection {
         return tls == null || tls.flush() ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE;
     }
 
-    /** Hands a frame to the socket, or to the selector as far as the socket does not take it now. */
+    /** Writes a frame to the socket. The part that does not fit is written when the selector reports room. */
     void send(ByteBuffer[] frame, InFlight request) throws IOException {
         if (request.expectsResponse()) {
             inFlight.addLast(request);
@@ -198,7 +197,7 @@ final class Connection {
         return nextLoginMs <= nowMs;
     }
 
-    /** Closes the socket; what was in flight stays in {@link #takeInFlight}. */
+    /** Closes the socket. {@link #takeInFlight} still returns the requests that were in flight. */
     void close() {
         state = State.CLOSED;
         key.cancel();
@@ -233,7 +232,7 @@ final class Connection {
         return established && !served && !inFlight.isEmpty();
     }
 
-    /** All requests without an answer, oldest first; they are forgotten here. */
+    /** Removes and returns all requests without a response, oldest first. */
     Iterable<InFlight> takeInFlight() {
         Deque<InFlight> taken = new ArrayDeque<>(inFlight);
         inFlight.clear();
@@ -301,12 +300,12 @@ final class Connection {
         overdue = true;
     }
 
-    /** Whether it is given up because the peer was silent for too long. */
+    /** Whether the connection has timed out. */
     boolean isOverdue() {
         return overdue;
     }
 
-    /** The bootstrap server has turned out to be this broker. */
+    /** Assigns this bootstrap connection to the broker with the same address. */
     void belongsTo(Node broker) {
         node = broker;
     }

@@ -20,7 +20,7 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
      */
     private static final int LOGIN_CORRELATION_ID = Integer.MAX_VALUE;
 
-    /** Learns what becomes of a connection. */
+    /** Receives the outcome of a connection's setup. */
     interface Listener {
         void onReady(Connection connection);
 
@@ -52,7 +52,7 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
                 : new Logins(settings.security().login(), this, clockMs, wakeup);
     }
 
-    /** Starts the conversation on an open connection. */
+    /** Starts the setup of an open connection. */
     void begin(Connection connection) throws IOException {
         negotiate(connection, Negotiation.newest());
     }

@@ -18,10 +18,10 @@ import javax.net.ssl.SSLEngine;
 final class Connections {
     private static final String LOGGER = "org.apache.kafka.clients.NetworkClient";
 
-    /** How long a connection is waited for before another node is tried as well; RFC 8305 advises this for addresses. */
+    /** The wait for a connection before another node is tried in parallel. RFC 8305 advises this for addresses. */
     private static final long PATIENCE_MS = 250;
 
-    /** How long silent servers are waited for at least: a busy one is silent for a while, too. */
+    /** The shortest wait for bootstrap servers that do not respond, because they may only be busy. */
     private static final long SILENCE_MS = 30_000;
 
     /** The shortest pause after a refused login. Another attempt at once would fail as well. */
@@ -165,7 +165,7 @@ final class Connections {
         history(connection.node().id()).cause = BootstrapException.Cause.NOT_KAFKA;
     }
 
-    /** Forgets a connection. Returns whether this is worth a warning: the first time that connecting failed. */
+    /** Removes a connection. Returns whether to log a warning, which is the case for the first failure to connect. */
     boolean onLost(Connection connection, long nowMs) {
         connection.close();
         byNode.remove(connection.node().id());
@@ -179,10 +179,10 @@ final class Connections {
         return first && connecting;
     }
 
-    /** Forgets a connection because the node refused the login, or one side the certificate of the other. */
+    /** Removes a connection after a refused login or a rejected certificate. */
     void onRefused(Connection connection, ApiException refusal, long nowMs) {
         onLost(connection, nowMs);
-        // A broker was reached, so that this is not a failure to find one.
+        // A broker was reached, so this is not a bootstrap failure.
         everConnected = true;
         History history = history(connection.node().id());
         history.refusal = refusal;
@@ -245,7 +245,7 @@ final class Connections {
                 : connection.startedMs() + settings.connectTimeoutMs();
     }
 
-    /** How long until {@link #overdue}, {@link #bootstrapFailure} or {@link #leastLoaded} changes its mind, in ms. */
+    /** The ms until the result of {@link #overdue}, {@link #bootstrapFailure} or {@link #leastLoaded} can change. */
     long timeToNextDeadlineMs(long nowMs) {
         long deadline = bootstrapDeadlineMs();
         for (Connection connection : byNode.values()) {
@@ -261,7 +261,7 @@ final class Connections {
         return !connection.isEstablished() && nowMs - connection.startedMs() < PATIENCE_MS;
     }
 
-    /** When no bootstrap server is worth another attempt; {@code Long.MAX_VALUE} for never. */
+    /** The time at which the client gives up on the bootstrap servers; {@code Long.MAX_VALUE} for never. */
     private long bootstrapDeadlineMs() {
         if (everConnected || settings.bootstrapTimeoutMs() <= 0 || firstAttemptMs == Long.MIN_VALUE) {
             return Long.MAX_VALUE;
@@ -274,12 +274,12 @@ final class Connections {
         return firstAttemptMs + settings.bootstrapTimeoutMs();
     }
 
-    /** Why no bootstrap server could be reached in the time given for it; null while that is not so. */
+    /** Returns the failure if no bootstrap server was reached before the deadline, otherwise null. */
     BootstrapException bootstrapFailure(long nowMs) {
         return nowMs < bootstrapDeadlineMs() ? null : unreachable();
     }
 
-    /** Why no bootstrap server has been reached; null when one has, and when the client is to try for ever. */
+    /** Returns why no bootstrap server has been reached. Null if one has been reached, or if there is no bootstrap time-out. */
     BootstrapException unreachable() {
         if (everConnected || settings.bootstrapTimeoutMs() <= 0) {
             return null;

@@ -86,9 +86,9 @@ public final class DirectConnection implements Closeable {
     /**
      * Asks for the node's API versions. This must be the first request, because {@link #ask} needs the answer.
      *
-     * @return those of Fetch that it shares with this client: a broker has some, a controller has none
+     * @return the Fetch versions that the node and this client share; a controller has none
      * @throws EOFException when the node closes the connection
-     * @throws SchemaException when it answers, but not this
+     * @throws SchemaException when the answer is not an ApiVersions response
      */
     public VersionRange negotiate() throws IOException {
         short version = Negotiation.newest();

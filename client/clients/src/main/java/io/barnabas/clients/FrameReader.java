@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 
 /**
- * Collects the frames a peer sends. The length a peer claims is believed as far as it has sent frames of that length
- * before; beyond that the buffer grows with what has arrived.
+ * Collects the frames that a peer sends. A frame's initial buffer is limited to 64 KiB or the size of the largest earlier frame,
+ * whichever is larger. It grows only as bytes arrive, so a false length cannot exhaust the memory.
  */
 final class FrameReader {
-    /** The largest response taken: what a fetch can ask for and a good deal more. */
+    /** The largest accepted response. It is well above the size that a fetch asks for. */
     static final int MAX_FRAME_BYTES = 1 << 30;
 
     private static final int FIRST_BYTES = 1 << 16;
@@ -22,7 +22,7 @@ final class FrameReader {
     private boolean closed;
 
     /**
-     * Reads what is there.
+     * Reads the available bytes.
      *
      * @return a whole frame, its position at 0; or null when more must arrive first, or none will ({@link #isClosed})
      * @throws SchemaException when the length cannot be that of a frame

@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns a request into the buffers of one frame; record batches stay where they are and are written from there. */
+/** Turns a request into the buffers of one frame. Large record batches are not copied. */
 final class FrameWriter extends MessageWriter {
     private static final int INITIAL_BYTES = 256;
-    /** Below this a copy is cheaper than a buffer more in the gathering write. */
+    /** Below this size, a copy is cheaper than another buffer in the gathering write. */
     private static final int COPY_BELOW_BYTES = 1024;
 
     private final List<ByteBuffer> parts = new ArrayList<>(4);

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class LateNettyLogging extends InternalLoggerFactory {
     private LateNettyLogging() {}
 
-    /** For the whole process; call it before the first message is written. Meant for programs, not for libraries. */
+    /** Installs this factory for the whole process. Call it before the first message is written, and not from a library. */
     public static void install() {
         setDefaultFactory(new LateNettyLogging());
     }
@@ -23,7 +23,7 @@ public final class LateNettyLogging extends InternalLoggerFactory {
         return new LateLogger(name);
     }
 
-    /** Below WARN it is silent, which also spares Netty the making of its debug texts. */
+    /** Ignores levels below WARN, so Netty does not even build its debug texts. */
     private static final class LateLogger extends AbstractInternalLogger {
         private static final long serialVersionUID = 1L;
 

@@ -65,7 +65,7 @@ public final class Metadata {
     }
 
     /**
-     * Stops to ask for topics that are not in use any more: asking for a deleted one may create it again.
+     * Stops requesting topics that are no longer used, because a request for a deleted topic may create it again.
      *
      * @param isInUse asked before each request, with this object's lock held
      */
@@ -86,12 +86,12 @@ public final class Metadata {
         return added;
     }
 
-    /** Does not care about a topic any more. */
+    /** Stops requesting the metadata of a topic. */
     public synchronized void remove(String topic) {
         topics.remove(topic);
     }
 
-    /** Cares about exactly these topics. */
+    /** Requests the metadata of exactly these topics from now on. */
     public synchronized void setTopics(Collection<String> names) {
         Set<String> wanted = new LinkedHashSet<>(names);
         updateRequested |= allTopics || !topics.containsAll(wanted);
@@ -99,7 +99,7 @@ public final class Metadata {
         allTopics = false;
     }
 
-    /** Cares about every topic there is. */
+    /** Requests the metadata of all topics from now on. */
     public synchronized void setAllTopics() {
         updateRequested |= !allTopics;
         allTopics = true;
@@ -166,7 +166,7 @@ public final class Metadata {
         return Math.max(0, Math.max(dueMs, allowedMs) - nowMs);
     }
 
-    /** The question to ask, in a version. */
+    /** Builds the Metadata request in the given version. */
     synchronized ApiMessage request(short version) {
         MetadataRequestData request = new MetadataRequestData();
         if (allTopics) {
@@ -179,7 +179,7 @@ public final class Metadata {
             }
             request.setTopics(asked);
         }
-        // Before version 4 the broker decides alone.
+        // Before version 4, only the broker's setting decides whether a topic is created.
         return request.setAllowAutoTopicCreation(version < 4 || createTopics && !allTopics);
     }
 
@@ -193,7 +193,7 @@ public final class Metadata {
         updateRequested = true;
     }
 
-    /** Ends the waits for an update if every broker refuses the login. Null if one can be asked. */
+    /** Sets the login failure that ends all waits for an update. Null means that a broker can be asked again. */
     synchronized void refusal(ApiException newRefusal) {
         refusal = newRefusal;
         if (newRefusal != null) {

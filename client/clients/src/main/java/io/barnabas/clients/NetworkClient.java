@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sends requests to brokers and brings the answers: connects, agrees on versions, keeps the order, gives up what takes
- * too long, keeps {@link Metadata} fresh. Everything happens inside {@link #poll}, on the thread that calls it; only
- * {@link #wakeup} is for other threads. A request that cannot be sent or answered completes with a failure, always.
+ * Sends requests to brokers and delivers the responses. It connects, negotiates versions, keeps requests in order, times them
+ * out, and updates {@link Metadata}. All work happens inside {@link #poll}, on the calling thread. Other threads may only call
+ * {@link #wakeup}. A request that cannot be sent or gets no response always completes with a failure.
  */
 public final class NetworkClient implements AutoCloseable {
     private static final String LOGGER = "org.apache.kafka.clients.NetworkClient";
@@ -37,7 +37,7 @@ public final class NetworkClient implements AutoCloseable {
     private final Connections connections;
     private final ConnectionSetup setup;
     private final Deque<Runnable> completions = new ArrayDeque<>();
-    /** Whether {@link #poll} waits or is about to; with {@link #awoken} it spares most system calls of waking. */
+    /** Whether {@link #poll} waits or is about to. Together with {@link #awoken}, it avoids most wake-up system calls. */
     private volatile boolean waiting;
 
     private volatile boolean awoken;
@@ -85,7 +85,7 @@ public final class NetworkClient implements AutoCloseable {
         return time.nanoseconds() / 1_000_000;
     }
 
-    /** Whether a request may be sent to the node now; starts connecting when that is what is missing. */
+    /** Whether a request may be sent to the node now. Starts connecting if there is no connection. */
     public boolean ready(Node node) {
         if (connections.isReady(node.id())) {
             Connection connection = connections.get(node.id());
@@ -107,8 +107,8 @@ public final class NetworkClient implements AutoCloseable {
     }
 
     /**
-     * Why requests to a node cannot be sent: it refused the login, or one side the certificate of the other. Null if that
-     * is not so, and as soon as the client tries again.
+     * Returns the refused login or rejected certificate that prevents requests to a node. Null if there is none, and as soon as
+     * the client tries again.
      *
      * @param node null for any node
      */
@@ -143,14 +143,14 @@ public final class NetworkClient implements AutoCloseable {
     }
 
     /**
-     * A node to ask what any node can answer: the least busy one that is ready, else one to connect to. Null when there is
-     * none at the moment; {@link #poll} returns when that may have changed.
+     * Returns a node for a request that any node can answer: the least busy ready one, or else one to connect to. Null if there
+     * is none at the moment. {@link #poll} returns when that may have changed.
      */
     public Node leastLoadedNode() {
         return connections.leastLoaded(metadata.cluster(), nowMs());
     }
 
-    /** Why no bootstrap server has been reached; null when one has, and when the client is to try for ever. */
+    /** Returns why no bootstrap server has been reached. Null if one has been reached, or if there is no bootstrap time-out. */
     public BootstrapException unreachable() {
         return connections.unreachable();
     }
@@ -219,7 +219,7 @@ public final class NetworkClient implements AutoCloseable {
         completions.addLast(() -> request.onCompletion().accept(response));
     }
 
-    /** Lets {@link #poll} return early. For any thread. */
+    /** Makes {@link #poll} return early. Any thread may call it. */
     public void wakeup() {
         awoken = true;
         if (waiting) {
@@ -299,8 +299,8 @@ public final class NetworkClient implements AutoCloseable {
     }
 
     private void onFrame(Connection connection, ByteBuffer frame) throws IOException {
-        // It stays in flight until its answer is read: a connection with an unreadable answer is closed, and that
-        // completes all that is in flight.
+        // The request stays in flight until its response is parsed.
+        // An unreadable response closes the connection, which fails all requests in flight.
         InFlight inFlight = connection.oldestInFlight();
         if (inFlight == null) {
             throw new SchemaException("A response to a request that was not made");
@@ -341,7 +341,7 @@ public final class NetworkClient implements AutoCloseable {
         failInFlight(connection, error);
     }
 
-    /** Says what a connection that ends early can mean. */
+    /** Logs the likely causes if a connection closes during its setup. */
     private void warnOfProtection(Connection connection, boolean rejected) {
         String start = "Connection to node " + connection.node().id() + " (" + connection.address() + ") terminated ";
         if (!connection.isEstablished() && settings.security() != ClientSecurity.PLAINTEXT) {

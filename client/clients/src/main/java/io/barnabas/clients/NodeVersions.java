@@ -15,7 +15,7 @@ final class NodeVersions {
         }
     }
 
-    /** What node and client have in common; empty when nothing. */
+    /** The versions that both the node and the client support. The range may be empty. */
     VersionRange common(ApiKeys api, VersionRange ours) {
         VersionRange theirs = ranges.get(api.id);
         return theirs == null ? VersionRange.none() : ours.intersect(theirs);

@@ -3,7 +3,7 @@ package io.barnabas.clients;
 import io.barnabas.common.protocol.ApiException;
 import java.io.IOException;
 
-/** The peer refused the login, or one side the certificate of the other. */
+/** The peer refused the login, or one side rejected the other's certificate. */
 final class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class RefusedException extends IOException {
         this.failure = failure;
     }
 
-    /** What requests fail with. */
+    /** The exception with which requests fail. */
     ApiException failure() {
         return failure;
     }

@@ -21,7 +21,7 @@ final class ResponseReader {
         return into;
     }
 
-    /** A reader at the body, the header having been found to be the request's. */
+    /** Checks that the response header matches the request, and returns a reader positioned at the body. */
     static MessageReader reader(ByteBuffer frame, RequestHeader request) {
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(frame));
         ResponseHeader header =

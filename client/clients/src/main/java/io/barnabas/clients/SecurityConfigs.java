@@ -39,7 +39,7 @@ final class SecurityConfigs {
     private static final String JAAS_SECTION = "KafkaClient";
 
     private static final String KAFKA = "org.apache.kafka.common.security.";
-    /** Settings with the name of a class, and the classes of Kafka whose work is built in. */
+    /** The settings that name a class, each with the Kafka classes whose function is built in. */
     private static final Map<String, Set<String>> BUILT_IN = Map.of(
             PROVIDERS,
             Set.of(),

@@ -12,10 +12,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
-/**
- * TLS between the frames of a connection and its socket, which does not block. It holds one TLS record at most in each
- * direction.
- */
+/** Encrypts and decrypts the frames of a non-blocking socket with TLS. It buffers at most one TLS record in each direction. */
 final class TlsChannel implements ReadableByteChannel {
     private static final ByteBuffer[] NO_DATA = {ByteBuffer.allocate(0)};
 
@@ -192,7 +189,7 @@ final class TlsChannel implements ReadableByteChannel {
         return socket.isOpen();
     }
 
-    /** Tells the peer the end, or why its certificate is refused, and closes the socket. */
+    /** Sends the peer the closing alert, or the reason why its certificate is refused. Then closes the socket. */
     @Override
     public void close() throws IOException {
         try (socket) {
@@ -200,7 +197,7 @@ final class TlsChannel implements ReadableByteChannel {
             while (flush() && !engine.isOutboundDone()) {
                 encrypt(NO_DATA);
                 if (!encryptedOut.hasRemaining()) {
-                    // The engine waits for a task of the handshake, which nobody needs any more.
+                    // The engine waits for a handshake task that is no longer needed.
                     return;
                 }
             }

@@ -22,7 +22,7 @@ public record VersionRange(short min, short max) {
         return NONE;
     }
 
-    /** Those of them that are not newer. */
+    /** Returns this range without the versions above {@code newest}. */
     public VersionRange upTo(int newest) {
         return new VersionRange(min, (short) Math.min(max, newest));
     }

@@ -35,9 +35,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
-/** A broker of scripted answers over real sockets. Alone it is node 0 and leads every partition. */
+/** A broker with scripted responses over real sockets. Without other brokers, it is node 0 and leads every partition. */
 public final class FakeBroker implements AutoCloseable {
-    /** What all brokers of a cluster say of it. */
+    /** The metadata that all brokers of a cluster share. */
     private static final class Cluster {
         private final Map<String, Integer> topics = new ConcurrentSkipListMap<>();
         private final List<FakeBroker> brokers = new CopyOnWriteArrayList<>();
@@ -94,7 +94,7 @@ public final class FakeBroker implements AutoCloseable {
         cluster.leaderEpoch++;
     }
 
-    /** What this broker answers to an API; null as an answer closes the connection. */
+    /** Sets the handler of an API. A null response closes the connection. */
     public FakeBroker serve(ApiKeys api, Function<ApiMessage, ApiMessage> handler) {
         return serve(api, VersionRange.of(api), handler);
     }
@@ -134,7 +134,7 @@ public final class FakeBroker implements AutoCloseable {
         return new ApiVersionsResponseData().setApiKeys(versions);
     }
 
-    /** What this broker says of its cluster when it is asked for metadata. */
+    /** Builds this broker's Metadata response. */
     public ApiMessage metadata(ApiMessage request) {
         List<MetadataResponseTopic> answers = new ArrayList<>();
         List<MetadataRequestData.MetadataRequestTopic> wanted = ((MetadataRequestData) request).topics();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FrameReaderTest {
     private final FrameReader reader = new FrameReader();
 
-    /** Gives a few bytes at a time, then nothing, then the end. */
+    /** A channel that returns a few bytes at a time, then no bytes, then the end of the stream. */
     private static final class Trickle implements ReadableByteChannel {
         private final ByteBuffer data;
         private final int step;

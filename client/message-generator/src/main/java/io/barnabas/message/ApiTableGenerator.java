@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes the two tables of APIs: {@code ApiMessageType}, plain facts without a reference to any message class, and
- * {@code ApiMessages}, which makes empty messages. They are two so that the protocol package needs no message package.
+ * Writes the two tables of APIs. {@code ApiMessageType} has plain facts and refers to no message class. {@code ApiMessages}
+ * creates empty messages. They are separate so that the protocol package does not depend on the message package.
  */
 final class ApiTableGenerator {
     static final String PROTOCOL_PACKAGE = "io.barnabas.common.protocol";

@@ -13,7 +13,7 @@ final class Flexibility {
         this.struct = struct;
     }
 
-    /** Declares the local when versions of the struct differ. */
+    /** Declares the local variable if only some versions of the struct are flexible. */
     void declare(JavaText out) {
         String condition = message.flexible().condition(struct.versions());
         if (!condition.equals("true") && !condition.equals("false")) {

@@ -2,7 +2,7 @@ package io.barnabas.message;
 
 import java.util.TreeSet;
 
-/** Java source text that grows line by line, indented by its braces, with its imports collected on the way. */
+/** Builds Java source text line by line. It indents by braces and collects the imports. */
 final class JavaText {
     private final String packageName;
     private final TreeSet<String> imports = new TreeSet<>();
@@ -17,7 +17,7 @@ final class JavaText {
         imports.add(name);
     }
 
-    /** Adds one line; a closing brace at its start steps out first, an opening one at its end steps in behind it. */
+    /** Adds one line. A leading closing brace reduces the indentation, and a trailing opening brace increases it. */
     JavaText line(String format, Object... arguments) {
         String text = arguments.length == 0 ? format : String.format(format, arguments);
         if (text.startsWith("}")) {

@@ -2,7 +2,7 @@ package io.barnabas.message;
 
 import java.util.List;
 
-/** Writes the {@code read} method of a class. Every length and count is checked by the reader before it is believed. */
+/** Writes the {@code read} method of a class. The reader checks every length and count before it is used. */
 final class ReadGenerator {
     private final MessageSpec message;
     private final StructSpec struct;

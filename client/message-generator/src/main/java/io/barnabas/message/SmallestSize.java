@@ -1,6 +1,6 @@
 package io.barnabas.message;
 
-/** The fewest bytes a struct takes in any version: how many of them can hide in what remains of a request. */
+/** Computes the smallest size of a struct in any version. It limits how many structs the rest of a request can contain. */
 final class SmallestSize {
     private final MessageSpec message;
 

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads spec files. A property it does not know is an error: a new feature must not be dropped in silence. */
+/** Reads spec files. An unknown property is an error, so that a new feature is not silently ignored. */
 final class SpecReader {
     private static final Set<String> MESSAGE_PROPERTIES = Set.of(
             "type",
@@ -54,7 +54,7 @@ final class SpecReader {
         this.name = name;
     }
 
-    /** Reads one file; any fault names the file. */
+    /** Reads one file. Every error message names the file. */
     static MessageSpec read(Path file) throws IOException {
         try {
             JsonNode root = JSON.readTree(file.toFile());

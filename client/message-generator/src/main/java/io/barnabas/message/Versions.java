@@ -50,7 +50,7 @@ record Versions(int lowest, int highest) {
         return low > high ? NONE : new Versions(low, high);
     }
 
-    /** What is left when {@code other} is taken away; must leave one range, or this range when it would leave two. */
+    /** Returns this range without {@code other}. If that would leave two ranges, it returns this range unchanged. */
     Versions subtract(Versions other) {
         Versions common = intersect(other);
         if (common.isEmpty()) {

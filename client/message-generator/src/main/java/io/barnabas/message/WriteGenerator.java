@@ -3,7 +3,9 @@ package io.barnabas.message;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes the {@code write} method of a class: one pass, tag sizes filled in behind. */
+/**
+ * Generates the {@code write} method of a class. That method makes one pass and fills in the sizes of tagged fields afterwards.
+ */
 final class WriteGenerator {
     private final MessageSpec message;
     private final StructSpec struct;

@@ -2,7 +2,7 @@ package io.barnabas.common;
 
 /** The version of Barnabas and the version of Apache Kafka that it is compatible with. */
 public final class AppInfo {
-    /** The Apache Kafka release whose behaviour is the contract; what {@code --version} prints, as scripts expect. */
+    /** The Apache Kafka release whose behaviour Barnabas matches. {@code --version} prints it, because scripts expect that. */
     public static final String KAFKA_VERSION = "3.9.2";
 
     /** The commit of that release. */

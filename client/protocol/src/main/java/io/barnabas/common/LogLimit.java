@@ -20,7 +20,7 @@ public final class LogLimit {
     /**
      * Asks whether to write a line.
      *
-     * @return null if the line is to be left out, else its end: it says how many lines were left out before it
+     * @return null to omit the line; otherwise a suffix that says how many lines were omitted before it
      */
     public synchronized String admit() {
         long now = time.nanoseconds();

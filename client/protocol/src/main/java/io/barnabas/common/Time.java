@@ -1,6 +1,6 @@
 package io.barnabas.common;
 
-/** The clock that code is handed, so that tests and the simulator can hand it another. */
+/** A clock that is passed to code, so that tests and the simulator can replace it. */
 public interface Time {
     /** The machine's clocks. */
     Time SYSTEM = new Time() {

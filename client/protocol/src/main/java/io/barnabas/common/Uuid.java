@@ -23,8 +23,8 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits) implemen
     private static final long VARIANT_IETF = 0x8000_0000_0000_0000L;
 
     /**
-     * A random version 4 id whose text does not start with a dash, which command lines would take for an option. For
-     * shell code only: deterministic packages are handed their ids.
+     * A random version 4 id whose text does not start with a dash, which command lines would take for an option. Deterministic
+     * packages must not call it. They receive their ids as arguments.
      */
     public static Uuid randomUuid() {
         SecureRandom random = new SecureRandom();

@@ -29,7 +29,7 @@ public enum CompatibilityLevel {
     }
 
     /**
-     * Why a new schema is not allowed.
+     * Returns the reasons why a new schema is not allowed.
      *
      * @param previous the schemas of the subject, the oldest first
      * @return one message for each reason; empty if it is allowed

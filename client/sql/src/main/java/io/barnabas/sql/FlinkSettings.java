@@ -84,7 +84,7 @@ final class FlinkSettings {
         settings.set(DeploymentOptions.TARGET, "remote");
         settings.set(RestOptions.ADDRESS, address.substring(0, colon));
         settings.set(RestOptions.PORT, Integer.parseInt(address.substring(colon + 1)));
-        // What a cluster does not have itself.
+        // The jars that a Flink cluster does not have itself.
         settings.set(
                 PipelineOptions.JARS,
                 Stream.of(

@@ -29,7 +29,7 @@ final class AclArguments {
     /** Options that name resources, in the order in which Apache's command considers them. */
     private static final Map<String, ResourceType> NAMED = new LinkedHashMap<>();
 
-    /** What an operation may be, in the order of Apache's hash sets. */
+    /** The valid operations of each resource type, in the order of Apache's hash sets. */
     private static final Map<ResourceType, String> OPERATIONS = new EnumMap<>(Map.of(
             ResourceType.TOPIC,
             "Read, All, AlterConfigs, DescribeConfigs, Delete, Write, Alter, Create, Describe",

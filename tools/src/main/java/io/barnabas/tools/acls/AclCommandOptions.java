@@ -5,7 +5,7 @@ import io.barnabas.tools.UsageException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** The command line of {@code kafka-acls.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-acls.sh}. */
 final class AclCommandOptions {
     static final String BOOTSTRAP = "bootstrap-server";
     static final String COMMAND_CONFIG = "command-config";
@@ -15,7 +15,7 @@ final class AclCommandOptions {
     static final String ADD = "add";
     static final String REMOVE = "remove";
     static final String LIST = "list";
-    /** Ours: a user, an operation and a resource. */
+    /** An option that Apache's command lacks. It takes a user, an operation and a resource. */
     static final String EXPLAIN = "explain";
 
     static final String TOPIC = "topic";
@@ -55,9 +55,9 @@ final class AclCommandOptions {
     }
 
     /**
-     * Complains of options that do not go together, in Apache's words and order.
+     * Reports incompatible options with Apache's messages, in Apache's order.
      *
-     * @throws UsageException when they do not
+     * @throws UsageException when options are incompatible
      */
     static void check(Options options, PrintStream err) {
         boolean direct = !options.has(BOOTSTRAP);

@@ -1,2 +1,2 @@
-/** {@code kafka-acls.sh}: who may do what. */
+/** {@code kafka-acls.sh}: manages access control lists. */
 package io.barnabas.tools.acls;

@@ -139,13 +139,13 @@ public abstract class AdminTool extends Tool {
         return FAILURE;
     }
 
-    /** Apache wraps what is wrong with the servers, and nothing else that is wrong with the settings. */
+    /** Whether the failure is about the bootstrap servers. Apache's client wraps only these configuration errors. */
     protected static boolean isAboutServers(Throwable failure) {
         return failure instanceof ConfigException && !failure.getMessage().startsWith("Invalid value ");
     }
 
     /**
-     * A partition in the order of Apache's hash maps, which is the order of what its commands print.
+     * A partition with the hash code of Apache's class. Apache's commands print partitions in the order of a hash map.
      *
      * @param partition the partition itself
      */

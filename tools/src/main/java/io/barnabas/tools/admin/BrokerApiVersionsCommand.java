@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** {@code kafka-broker-api-versions.sh}: which requests each broker serves, in which versions. */
+/** {@code kafka-broker-api-versions.sh}: prints the API versions that each broker supports. */
 public final class BrokerApiVersionsCommand extends AdminTool {
     private static final String PURPOSE = "This tool helps to retrieve broker version information.";
     private static final String BOOTSTRAP = "bootstrap-server";

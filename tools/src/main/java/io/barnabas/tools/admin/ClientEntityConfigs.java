@@ -53,7 +53,7 @@ final class ClientEntityConfigs {
 
     void describe(PrintStream out) throws ExecutionException, InterruptedException {
         quotas.describe(types, names, out);
-        // A default has no credentials.
+        // A default entity has no credentials.
         if (types.equals(List.of(USERS)) && !names.contains("")) {
             for (UserScramCredentials user :
                     admin.describeUserScramCredentials(names).get()) {

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 
-/** {@code kafka-cluster.sh}: the cluster's id, and the end of a broker's registration. */
+/** {@code kafka-cluster.sh}: prints the cluster id, or unregisters a broker. */
 public final class ClusterTool extends AdminTool {
     private static final String NAME = "kafka-cluster";
     private static final String CLUSTER_ID = "cluster-id";

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Settings to set and settings to take back.
+ * Settings to add and settings to delete.
  *
  * @param added values by name
  * @param deleted names
@@ -23,7 +23,7 @@ record ConfigChanges(Map<String, String> added, List<String> deleted) {
     /**
      * Parses the settings on the command line. Values with commas stand in square brackets.
      *
-     * @throws IllegalArgumentException when a change has no value, or a name to be set has characters that none has
+     * @throws IllegalArgumentException when a change has no value, or the name of an added setting has invalid characters
      */
     static ConfigChanges of(Options options) throws IOException {
         Map<String, String> added = new LinkedHashMap<>();

@@ -168,7 +168,7 @@ public final class ConfigCommand extends AdminTool {
                 cure = Hints.ofMissingTopic(
                         names.get(0), admin.listTopics(true).get().keySet());
             } else if (type.equals(ConfigCommandOptions.BROKERS) && Errors.forException(e) == Errors.INVALID_CONFIG) {
-                // Of brokers' settings, only secrets are refused in this way.
+                // For a broker's settings, this error occurs only with secrets.
                 cure =
                         "set password.encoder.secret in server.properties and restart the broker. It encrypts passwords and"
                                 + " sasl.jaas.config.";

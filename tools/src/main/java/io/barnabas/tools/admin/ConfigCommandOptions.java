@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The command line of {@code kafka-configs.sh}: what it accepts, which of it goes together, and what it is about. */
+/** Defines and validates the options of {@code kafka-configs.sh}, and finds the entities that they name. */
 final class ConfigCommandOptions {
     static final String TOPICS = "topics";
     static final String CLIENTS = "clients";
@@ -30,7 +30,7 @@ final class ConfigCommandOptions {
     /** An option that is short for an entity type and a name, or for the type's default. */
     private record Shortcut(String option, String type) {}
 
-    /** In the order in which they count. */
+    /** The shortcuts in the order in which they are evaluated. */
     private static final List<Shortcut> SHORTCUTS = List.of(
             new Shortcut("topic", TOPICS),
             new Shortcut("client", CLIENTS),
@@ -70,7 +70,7 @@ final class ConfigCommandOptions {
         return options;
     }
 
-    /** What the command is about: one type, or users and clients together. */
+    /** The entity types of the command: one type, or users and clients together. */
     List<String> entityTypes() {
         List<String> types = new ArrayList<>(options.values("entity-type"));
         SHORTCUTS.forEach(shortcut -> addIfGiven(shortcut, shortcut.type(), types));

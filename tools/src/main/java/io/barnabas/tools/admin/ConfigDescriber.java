@@ -49,7 +49,7 @@ final class ConfigDescriber {
     /**
      * Prints settings.
      *
-     * @param name whose; the empty one for the default of all brokers, null for all there are
+     * @param name the entity; empty for the default of all brokers, null for all entities
      * @param all whether to print default values, too
      */
     void describe(String type, String name, boolean all) throws ExecutionException, InterruptedException {

@@ -4,7 +4,7 @@ import io.barnabas.tools.Options;
 import io.barnabas.tools.UsageException;
 import java.util.List;
 
-/** The command line of {@code kafka-delegation-tokens.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-delegation-tokens.sh}. */
 final class DelegationTokenCommandOptions {
     static final String SERVER = "bootstrap-server";
     static final String CONFIG = "command-config";

@@ -10,7 +10,7 @@ import io.barnabas.tools.ToolException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Reads the file with the partitions whose leaders are to be elected. */
+/** Reads the file that lists the partitions for a leader election. */
 final class ElectionFile {
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";
 

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 
-/** {@code kafka-leader-election.sh}: makes preferred replicas leaders again, or gives up records to have a leader. */
+/** {@code kafka-leader-election.sh}: starts preferred or unclean leader elections. */
 public final class LeaderElectionCommand extends AdminTool {
     private static final String PURPOSE = "This tool attempts to elect a new leader for a set of topic partitions. The "
             + "type of elections supported are preferred replicas and unclean replicas.";
@@ -130,7 +130,7 @@ public final class LeaderElectionCommand extends AdminTool {
         }
     }
 
-    /** What is thrown when there is no answer about partitions at all. */
+    /** Returns the exception for an election request that has failed as a whole. */
     private RuntimeException refused(ExecutionException failure) throws ExecutionException {
         if (failure.getCause() instanceof BootstrapException) {
             out.println("Timeout waiting for election results");

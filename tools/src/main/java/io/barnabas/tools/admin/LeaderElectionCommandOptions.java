@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The command line of {@code kafka-leader-election.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-leader-election.sh}. */
 final class LeaderElectionCommandOptions {
     static final String SERVER = "bootstrap-server";
     static final String TYPE = "election-type";

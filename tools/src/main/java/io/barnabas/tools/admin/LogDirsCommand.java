@@ -21,7 +21,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** {@code kafka-log-dirs.sh}: the folders brokers keep logs in, and what lies there, as JSON. */
+/** {@code kafka-log-dirs.sh}: prints the log directories of brokers and their partitions as JSON. */
 public final class LogDirsCommand extends AdminTool {
     private static final String PURPOSE = "This tool helps to query log directory usage on the specified brokers.";
     private static final String CLIENT_ID = "log-dirs-tool";

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the file with the offsets below which records are to be deleted. */
+/** Reads the file with the offsets before which records are deleted. */
 final class OffsetsFile {
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";
     private static final int VERSION = 1;

@@ -18,7 +18,7 @@ record ScramCredentialText(int iterations, Password password) {
     /**
      * Reads the value of a mechanism.
      *
-     * @param mechanismText the mechanism as it is to be named in messages
+     * @param mechanismText the name of the mechanism for messages
      * @throws IllegalArgumentException if it cannot be used; the message contains no password
      */
     static ScramCredentialText parse(ScramMechanism mechanism, String mechanismText, String text) {

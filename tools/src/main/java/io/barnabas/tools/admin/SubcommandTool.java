@@ -41,7 +41,7 @@ public abstract class SubcommandTool extends AdminTool {
         return words;
     }
 
-    /** Whether the options before the command were all that the user wanted, such as {@code --version}. */
+    /** Whether the options before the command have already answered the user, as {@code --version} does. */
     protected boolean isAnswered(Arguments common) {
         return false;
     }

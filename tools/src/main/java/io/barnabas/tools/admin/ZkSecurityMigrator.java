@@ -74,7 +74,7 @@ public final class ZkSecurityMigrator extends Tool {
         }
     }
 
-    /** Without an identity, the command would take the znodes away from everybody, the brokers included. */
+    /** Refuses to run without a ZooKeeper identity, because the new ACLs would lock out everybody, including the brokers. */
     private void throwIfAnonymous(Map<String, String> tls) {
         if (ZnodeAclMigration.isIdentified(new ZooKeeperConfig(CONNECT, TIMEOUT_MS, TIMEOUT_MS, true, tls))) {
             return;

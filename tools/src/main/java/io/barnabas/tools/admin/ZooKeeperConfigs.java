@@ -35,8 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Describes and changes settings in ZooKeeper, for what cannot be done through a broker: the SCRAM credentials with which
- * the first broker logs in, and settings of brokers that do not run.
+ * Describes and changes settings in ZooKeeper. This is for what a broker cannot do: the SCRAM credentials with which the first
+ * broker logs in, and settings of brokers that do not run.
  */
 final class ZooKeeperConfigs implements AutoCloseable {
     private static final int SESSION_TIMEOUT_MS = 30_000;

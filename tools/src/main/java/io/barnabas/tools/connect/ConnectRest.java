@@ -32,7 +32,7 @@ final class ConnectRest {
             return status / 100 == 2;
         }
 
-        /** The reason of an error, with the names of the classes where Connect prints all that it knows of its plugins. */
+        /** The reason of an error. Where Connect prints full plugin descriptions, only their class names are kept. */
         String message() {
             String message = body.path("message").asText("HTTP status " + status);
             return PLUGIN.matcher(message).replaceAll("$1").replace(VALIDATION_HINT, "");
@@ -50,7 +50,7 @@ final class ConnectRest {
     }
 
     /**
-     * Sends a request. While the workers share out their connectors, they refuse changes, and the request is repeated.
+     * Sends a request. The workers refuse changes during a rebalance, so it is retried then.
      *
      * @param body an object that becomes JSON, or null
      */

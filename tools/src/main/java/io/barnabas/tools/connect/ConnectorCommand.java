@@ -69,7 +69,7 @@ public final class ConnectorCommand {
         return show(connector, awaitStart(path + "/status"));
     }
 
-    /** The status once the connector and its tasks run, or one of them has failed, or the time is over. */
+    /** Returns the status when the connector and its tasks run, when one of them has failed, or after the time-out. */
     private JsonNode awaitStart(String path) throws IOException {
         long deadline = System.nanoTime() + START_LIMIT_NANOS;
         while (true) {

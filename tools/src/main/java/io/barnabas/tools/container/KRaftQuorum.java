@@ -79,7 +79,7 @@ final class KRaftQuorum {
         return voters.get(own - 1).port();
     }
 
-    /** What brokers connect to. */
+    /** The ZooKeeper connect string for the brokers. */
     String connect() {
         return voters.size() == 1 && own > 0
                 ? "localhost:" + ownPort()

@@ -15,8 +15,8 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 
 /**
- * Can each broker be reached under the address it advertises? Clients use the bootstrap server once and these addresses
- * ever after.
+ * Checks whether each broker is reachable at its advertised address. Clients use the bootstrap server only once, and these
+ * addresses after that.
  */
 final class AdvertisedStep implements Step {
     /** With this number of unreachable brokers, another one adds no information but costs a timeout. */
@@ -55,7 +55,7 @@ final class AdvertisedStep implements Step {
                         + " can reach, and restart it; or start that broker if it is down.");
     }
 
-    /** Why the broker cannot be used under this address, to follow its name; null when it can. */
+    /** Returns why the broker is unusable at this address, as text that follows its name in a message. Null if it is usable. */
     private static String failureOf(Examination examination, Server server, String clusterId) {
         try (DirectConnection connection = examination.connect(server, server.resolve())) {
             MetadataRequestData noTopics = new MetadataRequestData().setAllowAutoTopicCreation(false);

@@ -105,7 +105,7 @@ final class ForeignService {
             int read = in.read(answer);
             return read <= 0 ? new byte[0] : Arrays.copyOf(answer, read);
         } catch (IOException e) {
-            // Not to answer is an answer too: it is not this kind of service.
+            // No answer means that it is another kind of service.
             return new byte[0];
         }
     }

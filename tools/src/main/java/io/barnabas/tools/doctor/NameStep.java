@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Can the names of the bootstrap servers be resolved? */
+/** Checks whether the names of the bootstrap servers can be resolved. */
 final class NameStep implements Step {
     private static final String LOCALHOST = "localhost";
 
@@ -19,7 +19,7 @@ final class NameStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
-        // Several servers on one host are one name.
+        // A host with several servers is resolved only once.
         Set<String> seen = new LinkedHashSet<>();
         Set<String> advice = new LinkedHashSet<>();
         for (Server server : examination.servers()) {

@@ -39,7 +39,7 @@ final class TcpStep implements Step {
         return advice.isEmpty() ? Finding.ok(text) : Finding.warn(text, advice.toArray(String[]::new));
     }
 
-    /** What the failure to connect means, to follow an address. */
+    /** Describes the failure to connect, as text that follows the address in a message. */
     static String cause(IOException failure, int timeoutMs) {
         if (failure instanceof SocketTimeoutException) {
             return "did not answer within " + timeoutMs + " ms";

@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * The reason why client and broker cannot agree on TLS.
  *
- * @param text what is wrong, to follow the address
+ * @param text the problem, as text that follows the address in a message
  * @param advice how to correct it
  */
 record TlsProblem(String text, String advice) {

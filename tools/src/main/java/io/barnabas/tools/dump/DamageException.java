@@ -4,7 +4,7 @@ import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.tools.ToolException;
 
-/** A segment cannot be read beyond a batch: where that is, and the failure as Apache's tool names it. */
+/** A segment cannot be read beyond a damaged batch. The exception has the position, and the failure as Apache's tool names it. */
 final class DamageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -17,7 +17,7 @@ final class DamageException extends RuntimeException {
         this.failure = failure;
     }
 
-    /** The failure with its place where it is about the file; as it is otherwise. */
+    /** Adds the position to a failure that the file has caused. Other failures are returned unchanged. */
     static RuntimeException maybeAt(int position, RuntimeException failure) {
         if (failure instanceof InvalidRecordException) {
             return new DamageException(

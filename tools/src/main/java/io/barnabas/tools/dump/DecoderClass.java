@@ -24,7 +24,7 @@ enum DecoderClass {
             text.number(bytes.getInt(bytes.position()));
         }
     },
-    /** Bytes as they are. Apache's shows the array's address in memory; these are the bytes. */
+    /** Prints the bytes in hexadecimal. Apache's decoder prints the identity of the array instead. */
     BYTES("DefaultDecoder", 0) {
         @Override
         void append(ByteBuffer bytes, TextOutput text) {

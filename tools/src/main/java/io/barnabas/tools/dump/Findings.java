@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Collects inconsistencies in the dumped files and prints them at the end. */
 final class Findings {
-    /** Pairs of numbers, up to a number that fits into a small heap. */
+    /** Pairs of numbers. Their count is limited, so that they fit into a small heap. */
     private static final class Pairs {
         private static final int MOST = 1 << 20;
 

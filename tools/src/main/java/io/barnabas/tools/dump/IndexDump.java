@@ -7,7 +7,7 @@ import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.util.Iterator;
 
-/** The entries of indexes, each compared with the log it leads to. */
+/** Prints the entries of indexes, and compares each with the log. */
 final class IndexDump {
     private static final String CORRUPT_INDEX = "org.apache.kafka.storage.internals.log.CorruptIndexException";
 

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The entries of an offset or time index: numbers of a fixed length, the last four bytes of a time index's and the first
- * four of an offset index's entry being an offset relative to the segment's first. A live segment's index has its
- * greatest length from the start, with zeros where entries will be.
+ * Reads the fixed-size entries of an offset index or a time index. Each entry has a four-byte offset relative to the segment's
+ * base offset. It comes first in an offset index and last in a time index. The index of an active segment is preallocated and
+ * filled with zeros.
  */
 final class IndexFile {
     /** Relative offset 4, position in the log 4. */
@@ -65,12 +65,12 @@ final class IndexFile {
         return bytes.getLong(entry * entrySize);
     }
 
-    /** Whether nothing but room follows: only the first entry can have the segment's own offset. */
+    /** Whether the entry is in the preallocated, unused part. Only the first entry can have the segment's base offset. */
     boolean isRoom(int entry) {
         return entry > 0 && offset(entry) == baseOffset;
     }
 
-    /** How many entries there are before the room for more. */
+    /** The number of entries before the unused part. */
     int used() {
         int low = Math.min(1, entries());
         int high = entries();

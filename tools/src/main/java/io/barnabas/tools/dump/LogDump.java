@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 
-/** The batches of a segment as lines, and their records. */
+/** Prints the batches of a segment and their records. */
 final class LogDump {
     private static final String INDENT = "|";
 
@@ -41,7 +41,7 @@ final class LogDump {
     /**
      * Dumps a segment.
      *
-     * @param absolutePath what findings about it are kept under
+     * @param absolutePath the name under which its findings are reported
      * @return the number of bytes behind the last whole batch
      */
     int dump(SegmentFile segment, String absolutePath, int maxBytes) throws IOException {
@@ -137,7 +137,7 @@ final class LogDump {
         checkConsecutive(record);
         if (!skipMetadata) {
             appendMetadata(stored, record);
-            // The brace that nothing opens is Apache's.
+            // Apache's output has this unmatched brace, too.
             text.ascii(" isValid: ")
                     .flag(message.isValid())
                     .ascii(" crc: ")

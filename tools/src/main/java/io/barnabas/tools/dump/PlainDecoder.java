@@ -2,7 +2,7 @@ package io.barnabas.tools.dump;
 
 import io.barnabas.common.record.Record;
 
-/** Keys and values that mean something by themselves. A record without a value shows its key alone. */
+/** Decodes keys and values with the given decoder classes. For a record without a value, it shows only the key. */
 record PlainDecoder(DecoderClass keys, DecoderClass values) implements RecordDecoder {
     @Override
     public void append(Record record, String beforeKey, TextOutput text) {

@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
-/** A segment of a log, read through windows: batch after batch as they lie there, damaged ones included. */
+/** Reads the batches of a log segment through a window, in file order and including damaged ones. */
 final class SegmentFile implements AutoCloseable {
     /** Room for a header, for random reads. */
     static final int HEADER_WINDOW = 64;
@@ -71,7 +71,7 @@ final class SegmentFile implements AutoCloseable {
         channel.close();
     }
 
-    /** A walk over the batches; the current one changes with every step. Not for use by two threads. */
+    /** A cursor over the batches. Each step replaces the current batch. Not thread-safe. */
     final class Walk {
         private final int end;
         private final int windowSize;

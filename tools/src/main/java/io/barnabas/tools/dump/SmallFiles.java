@@ -148,7 +148,7 @@ final class SmallFiles {
         text.line();
     }
 
-    /** Where each leader's time began (KIP-101). Apache's tool cannot read this file. */
+    /** Prints the start offset of each leader epoch (KIP-101). Apache's tool cannot read this file. */
     void dumpLeaderEpochs(Path path) throws IOException {
         List<String> lines = Files.readAllLines(path);
         boolean known = lines.size() >= 2 && lines.get(0).equals("0");

@@ -14,7 +14,7 @@ final class StoredBatch {
     static final int LENGTH_OFFSET = 8;
     static final int HEADER_SIZE_UP_TO_MAGIC = 17;
     static final int HEADER_SIZE = 61;
-    /** What a message of magic 0 without key and value counts. */
+    /** The length field of a magic 0 message without key and value. */
     static final int SMALLEST_LENGTH = 14;
 
     static final int MAGIC_OFFSET = 16;
@@ -70,12 +70,12 @@ final class StoredBatch {
         return magic() == 0 ? 18 : 26;
     }
 
-    /** The least a batch of this magic has to have for its checksum to mean anything. */
+    /** The smallest size that a batch of this magic needs for a meaningful checksum. */
     int smallestSize() {
         return isLegacy() ? LOG_OVERHEAD + SMALLEST_LENGTH : HEADER_SIZE;
     }
 
-    /** Where what the checksum covers begins, from the start of the batch. */
+    /** The position of the first byte that the checksum covers, relative to the start of the batch. */
     int checksumFrom() {
         return isLegacy() ? MAGIC_OFFSET : 21;
     }
@@ -123,7 +123,7 @@ final class StoredBatch {
         return !isLegacy() && (attributes() & 0x20) != 0;
     }
 
-    /** As Java writes an optional number. */
+    /** The delete horizon in the format of {@code OptionalLong.toString()}. */
     String deleteHorizonMs() {
         return (attributes() & 0x40) == 0 ? "OptionalLong.empty" : "OptionalLong[" + header.getLong(27) + "]";
     }

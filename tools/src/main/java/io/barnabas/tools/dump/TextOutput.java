@@ -59,7 +59,7 @@ final class TextOutput {
         return ascii(value ? "true" : "false");
     }
 
-    /** Any text; what the stream's character set cannot show becomes what the stream makes of it. */
+    /** Appends any text. Characters that the stream's character set lacks are replaced as the stream would replace them. */
     TextOutput text(String text) {
         if (text.length() <= CAPACITY && isAscii(text)) {
             return ascii(text);

@@ -2,7 +2,7 @@ package io.barnabas.tools.dump;
 
 import io.barnabas.tools.ToolException;
 
-/** A sound record that the chosen decoder can make nothing of: the failure as Apache names it, and what to do. */
+/** The chosen decoder cannot read an intact record. The exception has the failure as Apache names it, and a hint. */
 final class UndecodableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

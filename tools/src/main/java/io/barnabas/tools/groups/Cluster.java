@@ -45,7 +45,7 @@ final class Cluster {
         }
     }
 
-    /** Everything the groups have committed, by group. The answers are on their way from now on. */
+    /** Requests all committed offsets of the groups without waiting. Returns a future per group. */
     Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> askCommitted(Collection<String> groups) {
         Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
         for (String group : groups) {
@@ -83,7 +83,7 @@ final class Cluster {
         return offsets;
     }
 
-    /** The topics, by name; each fails for itself. */
+    /** Describes the topics. Returns a future per topic. */
     Map<String, CompletableFuture<TopicDescription>> askTopics(Collection<String> topics) {
         return admin.describeTopics(topics);
     }

@@ -4,7 +4,7 @@ import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.MemberDescription;
 import java.util.StringJoiner;
 
-/** Names who keeps a group busy: its user has to stop them before its offsets can be moved or the group deleted. */
+/** Names the active members of a group. The user must stop them before the group's offsets can be reset or the group deleted. */
 final class ConnectedMembers {
     private static final int SHOWN = 5;
 

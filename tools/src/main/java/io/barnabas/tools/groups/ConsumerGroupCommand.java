@@ -97,7 +97,7 @@ public final class ConsumerGroupCommand extends Tool {
         return SUCCESS;
     }
 
-    /** The cause that prevented a response says more than the timeout. */
+    /** Prefers the cause that prevented a response, because it says more than the time-out. */
     private static Throwable reason(Throwable failure) {
         return failure.getCause() instanceof ApiException cause ? cause : failure;
     }
@@ -234,7 +234,7 @@ public final class ConsumerGroupCommand extends Tool {
         resetter.hints().forEach(this::hint);
     }
 
-    /** All on one line and without an end: so Apache 3.9.1 prints it. */
+    /** Prints everything on one line without a line break, as Apache Kafka 3.9.1 does. */
     private void print(Map<String, Map<TopicPartition, Long>> plans) {
         StringBuilder text = new StringBuilder();
         if (!plans.isEmpty()) {

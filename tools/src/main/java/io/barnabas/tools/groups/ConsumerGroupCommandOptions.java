@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command line of {@code kafka-consumer-groups.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-consumer-groups.sh}. */
 final class ConsumerGroupCommandOptions {
     static final String LIST = "list";
     static final String DESCRIBE = "describe";
@@ -91,10 +91,10 @@ final class ConsumerGroupCommandOptions {
     }
 
     /**
-     * Complains of options that do not go together, in Apache's words and order.
+     * Reports incompatible options with Apache's messages, in Apache's order.
      *
      * @param err where a reset that will not be executed is announced
-     * @throws UsageException when they do not
+     * @throws UsageException when options are incompatible
      */
     void check(PrintStream err) {
         if (!options.has("bootstrap-server")) {
@@ -104,7 +104,7 @@ final class ConsumerGroupCommandOptions {
             checkDescribe();
         }
         if (options.has(DELETE)) {
-            // Apache lists what selects groups here, and its actions in the place of that above.
+            // Apache's message lists the options that select groups here. For --describe, it lists the actions.
             throwUnlessGroups("Option [delete] takes one of these options: [all-groups], [group]");
             if (options.has(TOPIC)) {
                 throw new UsageException(

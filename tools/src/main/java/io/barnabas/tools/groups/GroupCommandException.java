@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.Tool;
 
-/** A failure of the whole command, in the words of Apache's: how it wraps exceptions in exceptions shows in them. */
+/** A failure of the whole command. Its text is that of Apache's command, including the names of the wrapping exceptions. */
 final class GroupCommandException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
@@ -60,7 +60,7 @@ final class GroupCommandException extends CommandFailure {
                 : TIMEOUT + "Timed out waiting for a node assignment. Call: " + call;
     }
 
-    /** The client could not even be made; the reason is the exception behind the one that Apache's command shows. */
+    /** The client could not be created. {@code reason} is the cause of the exception that Apache's command shows. */
     static GroupCommandException notCreated(Throwable reason) {
         String message = "Failed to create new KafkaAdminClient";
         return new GroupCommandException(

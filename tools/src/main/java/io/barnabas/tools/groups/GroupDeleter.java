@@ -60,7 +60,7 @@ final class GroupDeleter {
         return failed;
     }
 
-    /** Forgets offsets; returns why that failed as a whole, or null. */
+    /** Deletes offsets. Returns the failure of the whole request, or null. */
     Throwable deleteOffsets(String group, List<String> topics) throws InterruptedException {
         Map<TopicPartition, String> outcomes = new HashMap<>();
         Set<TopicPartition> partitions = partitions(topics, outcomes);
@@ -84,7 +84,7 @@ final class GroupDeleter {
         return failure;
     }
 
-    /** The partitions meant; topics that cannot be described get their outcome at once. */
+    /** Returns the selected partitions. A topic that cannot be described gets its entry in {@code outcomes} at once. */
     private Set<TopicPartition> partitions(List<String> topics, Map<TopicPartition, String> outcomes)
             throws InterruptedException {
         Set<TopicPartition> partitions = new HashSet<>();
@@ -133,7 +133,7 @@ final class GroupDeleter {
 
     private void printOutcomes(Map<TopicPartition, String> outcomes) {
         List<TopicPartition> sorted = new ArrayList<>(outcomes.keySet());
-        // Numbers as words, as Apache's command sorts them.
+        // Apache's command sorts partition numbers as text.
         sorted.sort(Comparator.comparing(partition -> partition.topic() + partition.partition()));
         StringBuilder text = new StringBuilder("\n");
         text.append(line("TOPIC", "PARTITION", "STATUS"));
@@ -145,7 +145,7 @@ final class GroupDeleter {
                     known ? Integer.toString(partition.partition()) : "Not Provided",
                     failure == null ? "Successful" : "Error: :" + failure));
         }
-        // All on one line and without an end: so Apache 3.9.1 prints it.
+        // Everything is on one line without a line break, as in Apache Kafka 3.9.1.
         out.print(text);
     }
 

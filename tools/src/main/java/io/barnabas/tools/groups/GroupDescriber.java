@@ -127,7 +127,7 @@ final class GroupDescriber {
         }
     }
 
-    /** The numbers of a member's partitions, sorted as words; Apache's command leaves the topics out. */
+    /** The numbers of a member's partitions, sorted as text. Apache's command omits the topics. */
     private static String assignment(MemberDescription member) {
         Map<String, List<String>> numbers = new TreeMap<>();
         for (TopicPartition partition : member.assignment().topicPartitions()) {
@@ -151,7 +151,7 @@ final class GroupDescriber {
     private void printState(ConsumerGroupDescription group) {
         String coordinator = group.coordinator().host() + ":"
                 + group.coordinator().port() + "  (" + group.coordinator().idString() + ")";
-        // The group's column is as wide as the coordinator needs: so it is in Apache's command.
+        // As in Apache's command, the width of the group column depends on the coordinator's text.
         int width = Math.max(COORDINATOR_WIDTH, coordinator.length());
         printState(width, "GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS", "\n");
         printState(

@@ -29,14 +29,14 @@ final class KafkaOrder {
         }
     }
 
-    /** The order of a table into which a second one is poured: that makes room for all of it at once. */
+    /** The order of a hash table after {@code putAll} of a second one. It can differ, because the table is resized in advance. */
     static List<TopicPartition> ofPoured(Collection<TopicPartition> into, Collection<TopicPartition> poured) {
         Map<Key, Boolean> table = table(into);
         table.putAll(table(poured));
         return partitions(table);
     }
 
-    /** The partitions in that order, each once; those of one place in the table stay in the order given. */
+    /** Returns the distinct partitions in that order. Partitions in the same hash bucket keep their given order. */
     static List<TopicPartition> of(Collection<TopicPartition> partitions) {
         return partitions(table(partitions));
     }

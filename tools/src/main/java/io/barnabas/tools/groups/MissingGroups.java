@@ -11,7 +11,7 @@ import java.util.Set;
 final class MissingGroups {
     private MissingGroups() {}
 
-    /** A hint for each, and one for all that resemble nothing. */
+    /** Returns a hint for each missing group. Groups without a similar name share one hint. */
     static Collection<String> hints(Collection<String> missing, GroupLister lister) throws InterruptedException {
         if (missing.isEmpty()) {
             return List.of();

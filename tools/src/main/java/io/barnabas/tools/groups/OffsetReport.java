@@ -71,7 +71,7 @@ final class OffsetReport {
         }
     }
 
-    /** First what members read, those with most partitions first, then what only has offsets. */
+    /** Lists the assigned partitions first, starting with the members that have the most. Those with only an offset follow. */
     private static List<Row> rows(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> committed) {
         List<MemberDescription> readers = new ArrayList<>();
         for (MemberDescription member : group.members()) {
@@ -135,7 +135,7 @@ final class OffsetReport {
             text.append(' ').append(Columns.pad(row.host(), hostWidth));
             text.append(' ').append(row.clientId());
         }
-        // The last line has no end, as in Apache's command: the next group begins with one.
+        // As in Apache's command, the last line has no line break. The next group begins with one.
         out.print(text);
     }
 

@@ -38,7 +38,7 @@ final class OffsetResetter {
         this.out = out;
     }
 
-    /** What the user should know beyond what is printed. */
+    /** Hints for the user in addition to the printed offsets. */
     Collection<String> hints() {
         return hints;
     }
@@ -186,7 +186,7 @@ final class OffsetResetter {
         return wanted;
     }
 
-    /** The sum; or the largest long, so that a shift by very much does not lead to the start of the log. */
+    /** Adds the shift. An overflow gives the largest long, so that a huge shift does not lead to the start of the log. */
     static long shifted(long offset, long shift) {
         return shift > Long.MAX_VALUE - offset ? Long.MAX_VALUE : offset + shift;
     }

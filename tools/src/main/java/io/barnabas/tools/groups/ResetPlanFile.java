@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The offsets of groups as comma-separated values: {@code topic,partition,offset} for one group, with the group in front
- * for several. What {@code --export} writes, {@code --from-file} reads.
+ * The offsets of groups as comma-separated values: {@code topic,partition,offset} for one group, with the group in front for
+ * several. {@code --export} writes this format, and {@code --from-file} reads it.
  */
 final class ResetPlanFile {
     private static final String INVALID = "com.fasterxml.jackson.databind.exc.InvalidFormatException: ";
     private static final String MISMATCHED = "com.fasterxml.jackson.databind.exc.MismatchedInputException: ";
 
-    /** Words up to this length are only quoted when they must be, longer ones always: so Apache's command writes. */
+    /** As in Apache's command, longer words are always quoted. Shorter ones are quoted only if necessary. */
     private static final int MAX_UNQUOTED = 24;
 
     private static final int COLUMNS = 3;

@@ -3,6 +3,6 @@
  * codes are identical to those of Apache Kafka 3.9, because scripts read them. Additional advice goes to standard
  * error.
  *
- * <p>Never enters: the protocol of groups, which is {@code io.barnabas.clients.admin}'s business.
+ * <p>The group protocol does not belong here. It is in {@code io.barnabas.clients.admin}.
  */
 package io.barnabas.tools.groups;

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The command line of {@code kafka-consumer-perf-test.sh}, and the consumer settings it amounts to. */
+/** The command line of {@code kafka-consumer-perf-test.sh}, and the resulting consumer settings. */
 final class ConsumerPerformanceOptions {
     private static final String BROKER_LIST = "broker-list";
     private static final int FETCH_SIZE = 1024 * 1024;
@@ -104,7 +104,7 @@ final class ConsumerPerformanceOptions {
         return new SimpleDateFormat(options.value("date-format", "yyyy-MM-dd HH:mm:ss:SSS"));
     }
 
-    /** What is given here wins over the file. */
+    /** The consumer's settings. Options override the file. */
     Map<String, String> consumerSettings() throws IOException {
         Map<String, String> settings = options.has("consumer.config")
                 ? Tool.propertiesFrom(options.value("consumer.config"))

@@ -44,7 +44,7 @@ final class ConsumptionStats {
         return messages;
     }
 
-    /** What was counted, for {@code --print-metrics}. */
+    /** The counts for {@code --print-metrics}. */
     Metrics metrics(String clientId) {
         return new Metrics(clientId)
                 .add("consumer-fetch-manager-metrics:records-consumed-total", messages)

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 
-/** {@code kafka-e2e-latency.sh}: how long one record takes from a producer to a consumer, again and again. */
+/** {@code kafka-e2e-latency.sh}: repeatedly measures the time that one record takes from a producer to a consumer. */
 public final class EndToEndLatency extends Tool {
     private static final String USAGE = "USAGE: java org.apache.kafka.tools.EndToEndLatency"
             + " broker_list topic num_messages producer_acks message_size_bytes [optional] properties_file";

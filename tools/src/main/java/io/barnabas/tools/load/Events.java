@@ -6,7 +6,7 @@ import io.barnabas.tools.JsonObject;
 final class Events {
     private Events() {}
 
-    /** An event of now, to be completed. */
+    /** Starts an event with the current time. The caller adds the other fields. */
     static JsonObject now(String name) {
         return new JsonObject().number("timestamp", System.currentTimeMillis()).string("name", name);
     }

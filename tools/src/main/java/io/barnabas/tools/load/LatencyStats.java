@@ -8,7 +8,7 @@ import java.util.Arrays;
  * arrive on the producer's thread, refusals on the sender's.
  */
 final class LatencyStats {
-    /** Latencies kept for the percentiles; of longer runs, every n-th. */
+    /** The most latencies that are kept for the percentiles. Longer runs keep every n-th one. */
     private static final int MAX_SAMPLES = 500_000;
 
     private static final double MS_PER_SECOND = 1000.0;
@@ -79,7 +79,7 @@ final class LatencyStats {
         }
     }
 
-    /** One record failed: it takes its place among the samples without being one. */
+    /** Counts a failed record. It advances the sampling, but adds no latency. */
     synchronized void skip() {
         seen++;
         failed++;
@@ -116,7 +116,7 @@ final class LatencyStats {
                 percentile(0.999));
     }
 
-    /** What was counted, for {@code --print-metrics}. */
+    /** The counts for {@code --print-metrics}. */
     synchronized Metrics metrics(String clientId) {
         return new Metrics(clientId)
                 .add("producer-metrics:record-send-total", total.records)

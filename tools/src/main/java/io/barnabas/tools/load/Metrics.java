@@ -4,14 +4,12 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The counts of a run as {@code --print-metrics} shows them: by name, group and client in front. */
+/** The metrics of a run for {@code --print-metrics}, sorted by group and name. */
 final class Metrics {
     private final Map<String, Double> values = new TreeMap<>();
     private final String tags;
 
-    /**
-     * @param clientId whose counts they are
-     */
+    /** @param clientId the client that the metrics belong to */
     Metrics(String clientId) {
         this.tags = ":{client-id=" + clientId + "}";
     }

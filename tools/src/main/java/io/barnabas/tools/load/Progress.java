@@ -41,12 +41,12 @@ final class Progress {
             String target = Files.readSymbolicLink(STDERR).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
         } catch (IOException e) {
-            // No such file system here: there is no telling, so nothing is shown.
+            // Without this file system the terminal cannot be detected, so nothing is shown.
             return false;
         }
     }
 
-    /** Twice a second at most: so many of so many. */
+    /** Shows the current and the wanted number of messages, at most twice a second. */
     void show(long nowMs, long messages, long wanted) {
         if (terminal == null || nowMs - shownMs < EVERY_MS) {
             return;
@@ -58,7 +58,7 @@ final class Progress {
         width = line.length();
     }
 
-    /** Takes the line away. */
+    /** Erases the line. */
     void end() {
         if (width > 0) {
             terminal.print("\r" + " ".repeat(width) + "\r");

@@ -3,7 +3,7 @@ package io.barnabas.tools.load;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Holds a loop back to so many turns a second, evenly: turn {@code n} is due {@code n / rate} after the start. */
+/** Limits a loop to an even rate of iterations (turns) per second. Turn {@code n} is due {@code n / rate} after the start. */
 final class Throttle {
     private static final double NANOS = 1e9;
 
@@ -39,7 +39,7 @@ final class Throttle {
         }
     }
 
-    /** No turn waits any more. */
+    /** Ends the current wait and all later ones. */
     void stop() {
         stopped.countDown();
     }

@@ -2,7 +2,7 @@ package io.barnabas.tools.load;
 
 import io.barnabas.tools.Tool;
 
-/** Failures of commands that print the message first, and then a stack trace that begins with it. */
+/** Prints failures for commands that show the message first, and then a stack trace that begins with it. */
 final class Traces {
     private Traces() {}
 

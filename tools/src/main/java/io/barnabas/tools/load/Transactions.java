@@ -2,7 +2,7 @@ package io.barnabas.tools.load;
 
 import io.barnabas.clients.producer.Producer;
 
-/** Ends a transaction whenever it has lasted long enough; nothing at all without transactions. */
+/** Commits a transaction whenever it has lasted long enough. Without transactions, it does nothing. */
 final class Transactions {
     private final Producer<?, ?> producer;
     private final long durationMs;

@@ -143,7 +143,7 @@ public final class VerifiableConsumer extends ArgumentTool implements ConsumerRe
         }
     }
 
-    /** SIGTERM: what was read is committed and the group left before the process ends. */
+    /** Handles SIGTERM. The consumer commits its offsets and leaves the group before the process ends. */
     private void stop(Consumer<String, String> consumer) {
         consumer.wakeup();
         try {
@@ -204,7 +204,7 @@ public final class VerifiableConsumer extends ArgumentTool implements ConsumerRe
             consumer.commitSync(offsets);
             printCommit(offsets, null);
         } catch (WakeupException e) {
-            // Only the wait was cut short: the commit still has to happen before the end.
+            // The wakeup only interrupted the wait. The offsets must still be committed before the exit.
             commit(consumer, offsets);
             throw e;
         } catch (RuntimeException e) {

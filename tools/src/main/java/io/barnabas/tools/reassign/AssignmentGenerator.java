@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntUnaryOperator;
 
-/** Proposes where the partitions of topics could be on given brokers. Changes nothing. */
+/** Proposes an assignment of the partitions of topics to the given brokers. It changes nothing. */
 final class AssignmentGenerator {
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Where partitions are now. */
+/** Looks up the current replicas of partitions. */
 final class Assignments {
     private Assignments() {}
 

@@ -94,7 +94,7 @@ final class FolderMoves {
     }
 
     /**
-     * Starts moves. A broker to which the replica is only just coming is asked again for a while.
+     * Starts moves. If a broker does not have the replica yet, the request is retried for a while.
      *
      * @param timeoutMs for how long
      * @throws TerseException when some could not be started in that time

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The command line of {@code kafka-reassign-partitions.sh}: what it accepts, and which of it goes together. */
+/** Defines and validates the options of {@code kafka-reassign-partitions.sh}. */
 final class ReassignPartitionsCommandOptions {
     static final String GENERATE = "generate";
     static final String EXECUTE = "execute";

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Starts, verifies, calls off and lists moves of partitions between brokers. */
+/** Starts, verifies, cancels and lists moves of partitions between brokers. */
 final class Reassignment {
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
     private static final String EXISTING = "Cannot execute because there is an existing partition assignment.  Use "

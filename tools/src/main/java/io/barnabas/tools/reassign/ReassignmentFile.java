@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Reads the file with the target replicas of partitions.
  *
  * @param moves the brokers of each partition, in the order of the file
- * @param folders where replicas shall be kept, for those with a place of their own
+ * @param folders the target log directories of those replicas that name one
  */
 record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, String> folders) {
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";

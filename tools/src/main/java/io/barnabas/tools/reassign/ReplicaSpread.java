@@ -36,7 +36,7 @@ final class ReplicaSpread {
         this.random = random;
     }
 
-    /** One of each rack, then another of each: neighbours are in different racks. */
+    /** Takes one broker from each rack in turn, so that neighbours in the list are in different racks. */
     private static List<Node> inTurn(Collection<List<Node>> racks, int count) {
         List<Node> brokers = new ArrayList<>(count);
         for (int turn = 0; brokers.size() < count; turn++) {

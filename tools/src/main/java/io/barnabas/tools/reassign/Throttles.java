@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Sets and takes back the limits within which replicas move (KIP-73). */
+/** Sets and removes the throttles for moving replicas (KIP-73). */
 final class Throttles {
     private static final String LEADER_RATE = "leader.replication.throttled.rate";
     private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
@@ -38,11 +38,11 @@ final class Throttles {
         this.out = out;
     }
 
-    /** Replicas that records are read from, and those they go to. */
+    /** The source and the target replicas of a move. */
     private record Sides(Set<Integer> sources, Set<Integer> destinations) {}
 
     /**
-     * Limits moves between brokers: what is under way, and what is to begin.
+     * Throttles the moves between brokers, both running and new ones.
      *
      * @param current where the partitions are
      */
@@ -103,7 +103,7 @@ final class Throttles {
         out.println("The replica-alter-dir throttle limit was set to " + bytesPerSecond + " B/s");
     }
 
-    /** Takes back all limits of all brokers, and those of the topics named. */
+    /** Removes the throttles of all brokers and of the named topics. */
     void clear(List<ReassignmentFile.Move> moves) throws ExecutionException, InterruptedException {
         Collection<Node> live = admin.describeCluster().get().nodes();
         Set<Integer> brokers = new HashSet<>();
@@ -131,7 +131,7 @@ final class Throttles {
         alter(changes);
     }
 
-    /** Only a broker itself changes its settings: Apache's command waits a minute for one that is away. */
+    /** Fails at once for brokers that are down. Only a broker itself changes its settings, so Apache's command waits a minute. */
     private static void throwIfAny(Set<Integer> missing) {
         if (!missing.isEmpty()) {
             throw new MissingBrokersException(missing);
@@ -179,7 +179,7 @@ final class Throttles {
                     null);
         }
 
-        /** What Apache's command ends with, by the name of its exception. */
+        /** The exception with which Apache's command ends in this case. */
         ToolException shown() {
             return new ToolException(
                     "java.util.concurrent.ExecutionException",

@@ -1,5 +1,5 @@
 /**
- * {@code kafka-reassign-partitions.sh}: plans, starts, watches and calls off the moves of replicas between brokers and
- * between their folders. The brokers do the moving; nothing here waits for it.
+ * {@code kafka-reassign-partitions.sh}: plans, starts, verifies and cancels moves of replicas between brokers and between log
+ * directories. The brokers move the data. The command does not wait for them.
  */
 package io.barnabas.tools.reassign;

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Open transactions in a partition that no coordinator will end: their producer belongs to no transactional id, or its
- * transaction does not contain the partition according to its coordinator (KIP-664).
+ * Finds open transactions in a partition that no coordinator will end (KIP-664). Either their producer belongs to no
+ * transactional id, or the coordinator does not list the partition in its transaction.
  */
 final class HangingTransactions {
     private static final int MOST_AT_ONCE = 500;
@@ -34,14 +34,14 @@ final class HangingTransactions {
     private record Open(TopicPartition partition, ProducerState producer) {}
 
     private final Admin admin;
-    /** Null for every broker, asking the leaders. */
+    /** The broker to ask; null to ask the leaders. */
     private final Integer broker;
 
     private final long olderThanMs;
     private final long nowMs;
 
     /**
-     * @param olderThanMs how long ago the last record must be: any younger one may still be ended
+     * @param olderThanMs the minimum age of the last record; a more recent transaction may still end normally
      * @param nowMs ms since the epoch
      */
     HangingTransactions(Admin admin, Integer broker, long olderThanMs, long nowMs) {
@@ -178,7 +178,7 @@ final class HangingTransactions {
         return ids;
     }
 
-    /** Without ids that were deleted meanwhile. */
+    /** Describes the transactional ids, and skips those that were deleted meanwhile. */
     private Map<String, TransactionDescription> describe(Collection<String> ids) throws InterruptedException {
         Map<String, TransactionDescription> found = new HashMap<>();
         for (Map.Entry<String, CompletableFuture<TransactionDescription>> each :

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows under headers: each cell as wide as the widest of its column, and a tabulator after it. */
+/** Prints rows under headers. Each cell is padded to the widest one of its column and followed by a tab. */
 final class Table {
     private final List<String[]> rows = new ArrayList<>();
 

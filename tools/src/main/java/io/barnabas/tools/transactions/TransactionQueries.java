@@ -121,7 +121,7 @@ final class TransactionQueries {
                     partition(),
                     arguments.number("producer-id", -1),
                     (short) arguments.integer("producer-epoch", -1),
-                    // A transaction that no coordinator has ended before is marked with the first epoch.
+                    // A producer without an earlier marker has the coordinator epoch -1. The marker then gets epoch 0.
                     Math.max(0, arguments.integer("coordinator-epoch", -1)));
         }
         Answers.of(admin.abortTransaction(spec, CallOptions.DEFAULT), "Failed to abort transaction " + spec);

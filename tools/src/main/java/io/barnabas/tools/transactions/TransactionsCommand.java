@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code kafka-transactions.sh}: what transactions there are, and the end of those that hang. */
+/** {@code kafka-transactions.sh}: lists and describes transactions, and aborts hanging ones. */
 public final class TransactionsCommand extends SubcommandTool {
     private static final String NAME = "kafka-transactions";
     private static final String BOOTSTRAP = "bootstrap-server";
@@ -125,7 +125,7 @@ public final class TransactionsCommand extends SubcommandTool {
         }
     }
 
-    /** What takes no cluster to be found wrong. */
+    /** Reports mistakes in the arguments that can be found without a cluster. */
     private static void throwIfUnclear(String command, Arguments arguments) {
         if (command.equals("find-hanging")) {
             if (!arguments.has("topic") && !arguments.has("broker-id")) {

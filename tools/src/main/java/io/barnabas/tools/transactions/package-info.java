@@ -1,2 +1,2 @@
-/** {@code kafka-transactions.sh}: what transactions there are, and the end of those that hang. */
+/** {@code kafka-transactions.sh}: lists and describes transactions, and aborts hanging ones. */
 package io.barnabas.tools.transactions;

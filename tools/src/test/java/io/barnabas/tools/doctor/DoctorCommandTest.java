@@ -44,7 +44,7 @@ class DoctorCommandTest {
         assertTrue(said().contains(text), () -> "not said: " + text + "\n" + said());
     }
 
-    /** A server that answers whatever it is told with this, and hangs up; null: it keeps silent. */
+    /** Starts a server that sends this answer to any request and closes the connection. With null, it never answers. */
     private String serverThatSays(String answer) throws IOException {
         ServerSocket server = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.getLoopbackAddress());
         open.add(server);

@@ -53,7 +53,7 @@ final class ScriptedBroker implements AutoCloseable {
             try (Socket socket = server.accept()) {
                 talk(socket);
             } catch (IOException e) {
-                // The client has seen enough, or the test is over.
+                // The client has disconnected, or the test is over.
                 continue;
             }
         }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What steps make of the answers they get. */
+/** Tests how the steps interpret the responses that they get. */
 class StepsTest {
     private static MetadataResponseData cluster(int controller, MetadataResponsePartition... partitions) {
         return new MetadataResponseData()

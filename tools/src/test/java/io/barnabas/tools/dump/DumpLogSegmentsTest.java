@@ -192,7 +192,7 @@ class DumpLogSegmentsTest {
         write(batch(CompressionType.NONE, 0, "a", "b"), batch(CompressionType.NONE, 2, "c"));
         int second = batch(CompressionType.NONE, 0, "a", "b").sizeInBytes();
         Path index = folder.resolve(FIRST + ".index");
-        // The first entry names the batch's last offset as it should, the second does not, and then there is room.
+        // The first entry has the batch's last offset, and the second has a wrong one. Unused space follows.
         Files.write(
                 index,
                 ByteBuffer.allocate(64)

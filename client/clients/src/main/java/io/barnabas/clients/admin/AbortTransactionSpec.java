@@ -3,7 +3,7 @@ package io.barnabas.clients.admin;
 import io.barnabas.common.TopicPartition;
 
 /**
- * A transaction to end in one partition without its coordinator (KIP-664). The values come from {@link ProducerState}.
+ * A transaction to abort in one partition without its coordinator (KIP-664). The values come from {@link ProducerState}.
  *
  * @param coordinatorEpoch of the coordinator that wrote the producer's last marker; 0 when there is none
  */

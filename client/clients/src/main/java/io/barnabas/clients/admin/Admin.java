@@ -23,9 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Administers a cluster. Safe for any number of threads; every method returns at once, and what it returns completes
- * later, exceptionally with an {@link ApiException} whose text is the broker's. A call that cannot be answered in
- * {@code default.api.timeout.ms} fails with REQUEST_TIMED_OUT.
+ * Administers a cluster. Thread-safe. Every method returns at once, and its futures complete later. A failed future has an
+ * {@link ApiException} with the broker's message. A call without a response within {@code default.api.timeout.ms} fails with
+ * REQUEST_TIMED_OUT.
  */
 public final class Admin implements AutoCloseable {
     private static final String DEFAULT_CLIENT_ID = "adminclient-1";
@@ -141,12 +141,12 @@ public final class Admin implements AutoCloseable {
         return createTopics(newTopics, CreateTopicsOptions.DEFAULT);
     }
 
-    /** Deletes topics; a future per topic. The files go a while later. */
+    /** Deletes topics and returns a future per topic. The brokers delete the files later. */
     public Map<String, CompletableFuture<Void>> deleteTopics(Collection<String> names) {
         return deleteTopics(names, CallOptions.DEFAULT);
     }
 
-    /** Deletes topics; a future per topic. The files go a while later. */
+    /** Deletes topics and returns a future per topic. The brokers delete the files later. */
     public Map<String, CompletableFuture<Void>> deleteTopics(Collection<String> names, CallOptions options) {
         return topics.delete(names, options.timeoutMs());
     }
@@ -172,12 +172,12 @@ public final class Admin implements AutoCloseable {
         return descriptions.listTopics(options.listInternal(), options.timeoutMs());
     }
 
-    /** Topics in full; a future per topic. */
+    /** Describes topics. Returns a future per topic. */
     public Map<String, CompletableFuture<TopicDescription>> describeTopics(Collection<String> names) {
         return describeTopics(names, CallOptions.DEFAULT);
     }
 
-    /** Topics in full; a future per topic. */
+    /** Describes topics. Returns a future per topic. */
     public Map<String, CompletableFuture<TopicDescription>> describeTopics(
             Collection<String> names, CallOptions options) {
         return descriptions.describeTopics(names, options.timeoutMs());
@@ -188,12 +188,12 @@ public final class Admin implements AutoCloseable {
         return descriptions.describeTopicsById(ids, null);
     }
 
-    /** Who is there. */
+    /** Describes the cluster: its id, controller and brokers. */
     public CompletableFuture<ClusterDescription> describeCluster() {
         return describeCluster(CallOptions.DEFAULT);
     }
 
-    /** Who is there. */
+    /** Describes the cluster: its id, controller and brokers. */
     public CompletableFuture<ClusterDescription> describeCluster(CallOptions options) {
         return descriptions.describeCluster(options.timeoutMs());
     }
@@ -263,25 +263,25 @@ public final class Admin implements AutoCloseable {
         return quotas.alter(alterations, validateOnly);
     }
 
-    /** The folders brokers keep logs in, by path; a future per broker. */
+    /** Describes the log directories of brokers, by path. Returns a future per broker. */
     public Map<Integer, CompletableFuture<Map<String, LogDirDescription>>> describeLogDirs(
             Collection<Integer> brokerIds) {
         return describeLogDirs(brokerIds, CallOptions.DEFAULT);
     }
 
-    /** The folders brokers keep logs in, by path; a future per broker. */
+    /** Describes the log directories of brokers, by path. Returns a future per broker. */
     public Map<Integer, CompletableFuture<Map<String, LogDirDescription>>> describeLogDirs(
             Collection<Integer> brokerIds, CallOptions options) {
         return brokers.logDirs(brokerIds, options.timeoutMs());
     }
 
-    /** In which folder brokers keep certain replicas; a future per replica. */
+    /** Finds the log directories of replicas. Returns a future per replica. */
     public Map<TopicPartitionReplica, CompletableFuture<ReplicaLogDirInfo>> describeReplicaLogDirs(
             Collection<TopicPartitionReplica> replicas, CallOptions options) {
         return brokers.replicaLogDirs(replicas, options.timeoutMs());
     }
 
-    /** Which requests each broker serves; the brokers as {@link #describeCluster} names them. */
+    /** Returns the API versions of each broker. The keys are the nodes that {@link #describeCluster} returns. */
     public Map<Node, CompletableFuture<BrokerApiVersions>> describeApiVersions(
             Collection<Node> nodes, CallOptions options) {
         return brokers.apiVersions(nodes, options.timeoutMs());
@@ -321,13 +321,13 @@ public final class Admin implements AutoCloseable {
         return partitions.listOffsets(specs, options.readCommitted(), timeoutMs(options.timeoutMs()));
     }
 
-    /** What the partitions' leaders remember of producers; a future per partition. Brokers before 2.8 cannot. */
+    /** Returns the producer states at the partitions' leaders, a future per partition. Brokers before 2.8 do not support this. */
     public Map<TopicPartition, CompletableFuture<List<ProducerState>>> describeProducers(
             Collection<TopicPartition> asked, CallOptions options) {
         return producers.describe(asked, timeoutMs(options.timeoutMs()));
     }
 
-    /** What one broker remembers of producers, whether it leads the partitions or follows. */
+    /** Returns the producer states at one broker, which may be a leader or a follower. */
     public Map<TopicPartition, CompletableFuture<List<ProducerState>>> describeProducersOn(
             int brokerId, Collection<TopicPartition> asked, CallOptions options) {
         return producers.describeOn(brokerId, asked, timeoutMs(options.timeoutMs()));
@@ -397,7 +397,7 @@ public final class Admin implements AutoCloseable {
     }
 
     /**
-     * Deletes the records before an offset; a future per partition with the first offset left.
+     * Deletes the records before an offset. Returns a future per partition with the new log start offset.
      *
      * @param before offsets; -1 for everything up to the high watermark
      */
@@ -405,7 +405,7 @@ public final class Admin implements AutoCloseable {
         return deleteRecords(before, CallOptions.DEFAULT);
     }
 
-    /** The same with a time of its own. */
+    /** Deletes the records before an offset, with a time-out for this call. */
     public Map<TopicPartition, CompletableFuture<Long>> deleteRecords(
             Map<TopicPartition, Long> before, CallOptions options) {
         return partitions.deleteRecords(before, timeoutMs(options.timeoutMs()));
@@ -460,7 +460,7 @@ public final class Admin implements AutoCloseable {
         return groupOffsets.alter(groupId, offsets);
     }
 
-    /** Forgets what a group has committed for partitions of topics that none of its members reads. */
+    /** Deletes a group's committed offsets for partitions of topics that none of its members reads. */
     public DeleteConsumerGroupOffsetsResult deleteConsumerGroupOffsets(
             String groupId, Collection<TopicPartition> forgotten) {
         return groupOffsets.delete(groupId, forgotten);
@@ -539,7 +539,7 @@ public final class Admin implements AutoCloseable {
         return acls.delete(filters);
     }
 
-    /** Ends the client; calls without an answer fail. Waits for its thread. */
+    /** Closes the client and waits for its thread. Calls without a response fail. */
     @Override
     public void close() {
         loop.close();

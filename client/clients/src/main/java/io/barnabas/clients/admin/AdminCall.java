@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One question to the cluster, asked again until it is answered, cannot be answered, or its time is over. */
+/** One request of the admin client. It is retried until it succeeds, fails permanently or times out. */
 final class AdminCall {
     /**
      * The request of a call.
@@ -40,9 +40,9 @@ final class AdminCall {
     private int missedAtUpdate = -1;
 
     /**
-     * @param onResponse takes the answer; throws {@link ApiException} to be tried again when that is retriable, and to
-     *     fail otherwise
-     * @param onFailure takes the end of it when there is no answer
+     * @param onResponse handles the response. If it throws an {@link ApiException}, the call is retried if the error is retriable
+     *     and fails otherwise
+     * @param onFailure receives the final failure of the call
      */
     AdminCall(
             String name,
@@ -57,7 +57,7 @@ final class AdminCall {
         this.onFailure = onFailure;
     }
 
-    /** Gives the call a time of its own, in ms; null for the client's. */
+    /** Sets the time-out of this call in ms; null for the client's default. */
     AdminCall within(Integer newTimeoutMs) {
         if (newTimeoutMs != null && newTimeoutMs < 0) {
             throw new IllegalArgumentException("A time-out of " + newTimeoutMs + " ms");
@@ -66,15 +66,13 @@ final class AdminCall {
         return this;
     }
 
-    /** What to do when the connection to the broker is lost, instead of asking the same broker again. */
+    /** Sets a handler for a lost connection. The call then is not retried at the same broker. */
     AdminCall setLostHandler(Consumer<ApiException> newOnLost) {
         onLost = newOnLost;
         return this;
     }
 
-    /**
-     * Reports failed attempts of another call for the same node: their number, the cause, and the time of the next one.
-     */
+    /** Takes over the retry state of an earlier call: the number of attempts, the last failure and the next attempt's time. */
     AdminCall goingOn(int triesBefore, ApiException why, long newNextAttemptMs) {
         tries = triesBefore;
         lastFailure = why;
@@ -82,7 +80,7 @@ final class AdminCall {
         return this;
     }
 
-    /** How long it may take, in ms. */
+    /** The time-out of this call in ms. */
     long timeoutMs(long ofClient) {
         return timeoutMs == null ? ofClient : timeoutMs;
     }
@@ -95,7 +93,7 @@ final class AdminCall {
         onFailure.accept(failure);
     }
 
-    /** Takes the loss of the connection. Returns whether the call is over with that. */
+    /** Handles a lost connection. Returns whether that ends the call. */
     boolean onLost(ApiException failure) {
         if (onLost == null || failure.error() != Errors.NETWORK_EXCEPTION) {
             return false;
@@ -121,7 +119,7 @@ final class AdminCall {
         lastFailure = newLastFailure;
     }
 
-    /** Why it is still asked; null when it has not been answered yet. */
+    /** The failure of the last attempt; null if no attempt has failed. */
     ApiException lastFailure() {
         return lastFailure;
     }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The admin client's one thread: brings calls to brokers, one after the other where they must wait. */
+/** The admin client's thread. It sends calls to brokers and queues those that cannot be sent yet. */
 final class AdminLoop implements Runnable {
     private static final String LOGGER = "org.apache.kafka.clients.admin.KafkaAdminClient";
     private static final String METADATA_LOGGER = "org.apache.kafka.clients.admin.internals.AdminMetadataManager";
@@ -38,7 +38,7 @@ final class AdminLoop implements Runnable {
         this.log = log;
     }
 
-    /** Takes a call from any thread; it may take so many ms unless it has a time of its own. */
+    /** Accepts a call from any thread. {@code timeoutMs} applies unless the call has its own time-out. */
     void submit(AdminCall call, long timeoutMs) {
         call.deadlineMs(client.nowMs() + call.timeoutMs(timeoutMs));
         boolean accepted;
@@ -75,7 +75,7 @@ final class AdminLoop implements Runnable {
         } finally {
             close();
             takeArrived();
-            // First, as it brings back the calls in flight: some of them to be tried again.
+            // Close the client first, because that returns the calls in flight, some of them for a retry.
             client.close();
             for (AdminCall call : pending) {
                 call.fail(
@@ -92,7 +92,7 @@ final class AdminLoop implements Runnable {
         }
     }
 
-    /** Sends what can be sent. Returns how long the rest must wait at least, in ms. */
+    /** Sends the calls that are ready. Returns the ms until the others must be checked again. */
     private long dispatch() {
         long waitMs = MAX_POLL_MS;
         long nowMs = client.nowMs();
@@ -151,7 +151,7 @@ final class AdminLoop implements Runnable {
         if (target instanceof Target.AnyBroker) {
             Node node = client.leastLoadedNode();
             if (node == null) {
-                // Every candidate has failed a moment ago: asking for metadata waits for the next attempt.
+                // Every candidate has just failed. The metadata request waits for the next attempt to connect.
                 metadata.requestUpdate();
             }
             return node;

@@ -6,7 +6,7 @@ import java.util.List;
  * The APIs and versions that a broker serves.
  *
  * @param versions in the broker's order
- * @param features what it can do and what the cluster has agreed to use
+ * @param features the features that it supports, and those that the cluster has finalized
  */
 public record BrokerApiVersions(List<ApiVersion> versions, FeatureMetadata features) {
 

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Calls that one certain broker answers about itself. */
+/** Calls that a specific broker answers about itself. */
 final class BrokerCalls {
     private static final String CLIENT_NAME = "barnabas-java";
     private static final String CLIENT_VERSION = "0.1.0";

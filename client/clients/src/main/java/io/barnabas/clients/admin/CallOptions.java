@@ -12,7 +12,7 @@ public record CallOptions(Integer timeoutMs) {
         this(null);
     }
 
-    /** The same with a time of its own. */
+    /** Returns a copy with this time-out. */
     public CallOptions timeoutMs(Integer newTimeoutMs) {
         return new CallOptions(newTimeoutMs);
     }

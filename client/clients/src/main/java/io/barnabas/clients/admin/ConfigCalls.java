@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Calls about settings. A broker's own settings are asked of that broker, everything else of any. */
+/** Calls about settings. A broker's settings are requested from that broker. All other requests go to any broker. */
 final class ConfigCalls {
     private final Consumer<AdminCall> submit;
 

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param value null when it is secret or not set
  * @param source where the value is set
- * @param sensitive whether the broker keeps the value to itself
+ * @param sensitive whether the broker hides the value
  * @param readOnly whether it can only be changed in the broker's file
  * @param synonyms the settings that can define the value, the one in effect first; empty if they were not requested
  * @param type the type of the value; UNKNOWN if the broker is too old to send it
@@ -27,7 +27,7 @@ public record ConfigEntry(
         synonyms = List.copyOf(synonyms);
     }
 
-    /** A setting to be set, as {@link Admin#alterConfigs} takes it. */
+    /** Creates an entry for {@link Admin#alterConfigs}. */
     public ConfigEntry(String name, String value) {
         this(name, value, Source.UNKNOWN, false, false);
     }
@@ -36,7 +36,7 @@ public record ConfigEntry(
         this(name, value, source, sensitive, readOnly, List.of(), Type.UNKNOWN, null);
     }
 
-    /** Without the value, which may be a secret that is to be set. */
+    /** Omits the value, which may be a secret. */
     @Override
     public String toString() {
         return name + " (" + source + ")";

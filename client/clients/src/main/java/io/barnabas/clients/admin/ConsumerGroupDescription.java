@@ -6,14 +6,14 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * A group in full.
+ * The description of a consumer group.
  *
  * @param simple whether it only stores offsets and never had members
- * @param members those in it now
- * @param partitionAssignor how they share the partitions; empty while that is not agreed
- * @param type by which protocol they agree
+ * @param members its current members
+ * @param partitionAssignor the name of the assignor; empty until the members have agreed on one
+ * @param type the group protocol
  * @param state {@link ConsumerGroupState#DEAD} for a group that does not exist
- * @param coordinator the broker in charge
+ * @param coordinator the broker that coordinates the group
  * @param authorizedOperations the operations that this client may perform; empty unless requested (KIP-430)
  */
 public record ConsumerGroupDescription(

@@ -21,18 +21,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Calls that the coordinator of each group, or of each transactional id, answers: first who that is, then the question itself, and both again when the
- * coordinator has moved or is still loading. Groups of one coordinator are asked about together; a broker that takes one
- * group at a time answers for the first, and the others are then asked about one by one.
+ * Calls that go to the coordinator of a group or a transactional id. Each call finds the coordinator and then sends the request.
+ * Both steps are repeated if the coordinator has moved or is still loading. Groups with the same coordinator share a request. An
+ * older broker answers only for the first group, and then the others get one request each.
  */
 final class CoordinatorCalls {
-    /** What is coordinated, as FindCoordinator numbers it. */
+    /** The key types of FindCoordinator. */
     static final byte GROUP = 0;
 
     static final byte TRANSACTION = 1;
     private static final int FIRST_VERSION_OF_SEVERAL_KEYS = 4;
 
-    /** Makes the request about groups, or about the first of them where the version has room for one. */
+    /** Builds the request for the groups, or for the first one if the version supports only one. */
     @FunctionalInterface
     interface Request {
         ApiMessage in(short version, List<String> groups);
@@ -45,11 +45,11 @@ final class CoordinatorCalls {
     }
 
     /**
-     * The question, and how to read its answer.
+     * A request, and how to read its response.
      *
      * @param name for timeout messages, in which it precedes the API's name
-     * @param onFailure takes a group that has no answer
-     * @param otherwise what to ask where the broker does not know this API, or not the group under it; null for nothing
+     * @param onFailure receives a group that has failed
+     * @param otherwise the fallback if the broker does not support this API or does not find the group with it; null for none
      */
     record Inquiry(
             String name,
@@ -76,7 +76,7 @@ final class CoordinatorCalls {
         }
     }
 
-    /** An inquiry under way: until when, and how often it has been tried. */
+    /** A running inquiry with its deadline and its number of attempts. */
     private record Attempt(Inquiry inquiry, long deadlineMs, int tries) {
         Attempt next() {
             return new Attempt(inquiry, deadlineMs, tries + 1);
@@ -192,7 +192,7 @@ final class CoordinatorCalls {
                 .setLostHandler(failure -> lookUpAgain(groups, attempt, failure));
     }
 
-    /** The outcomes, those settled for now that lead to another question, which is asked. */
+    /** Sends the fallback request for the groups that need it. Returns the outcomes, with NONE for those groups. */
     private Map<String, Errors> passedOn(Map<String, Errors> outcomes, Node coordinator, Attempt attempt) {
         if (attempt.inquiry().otherwise() == null) {
             return outcomes;
@@ -215,7 +215,7 @@ final class CoordinatorCalls {
         AdminCall about(List<String> groups);
     }
 
-    /** Groups without a result: some are looked up again later, some fail, and some have no response yet. */
+    /** Handles the groups without a result: it looks up their coordinator again later, fails them, or asks again. */
     private void settle(List<String> groups, Map<String, Errors> outcomes, Attempt attempt, Again again) {
         List<String> moved = new ArrayList<>();
         for (String group : groups) {
@@ -253,7 +253,7 @@ final class CoordinatorCalls {
         }
     }
 
-    /** Whether the coordinator will answer later, or another one will. */
+    /** Whether the error is temporary: this coordinator or another one will answer later. */
     static boolean isPassing(Errors error) {
         return switch (error) {
             case COORDINATOR_LOAD_IN_PROGRESS,

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The result of deleting committed offsets.
  *
- * @param group done when the coordinator has answered for the group; fails when the group is the reason
- * @param partitions one for each partition asked about; all fail when the group is the reason
+ * @param group completes when the coordinator has answered; fails if the error concerns the whole group
+ * @param partitions a future per requested partition; all fail if the error concerns the whole group
  */
 public record DeleteConsumerGroupOffsetsResult(
         CompletableFuture<Void> group, Map<TopicPartition, CompletableFuture<Void>> partitions) {
-    /** Done when every partition's offset is forgotten, failed when the group or any partition failed. */
+    /** Completes when all offsets are deleted. Fails if the group or any partition has failed. */
     public CompletableFuture<Void> all() {
         return group.thenCompose(
                 done -> CompletableFuture.allOf(partitions.values().toArray(CompletableFuture<?>[]::new)));

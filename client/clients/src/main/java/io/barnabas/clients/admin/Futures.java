@@ -31,7 +31,7 @@ final class Futures<K, V> {
         }
     }
 
-    /** Fails what has no outcome yet. */
+    /** Fails all futures that are not complete yet. */
     void failRest(ApiException failure) {
         byKey.values().forEach(future -> future.completeExceptionally(failure));
     }

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Calls about groups as such and about their members. */
+/** Calls about groups and their members. */
 final class GroupCalls {
     static final String CONSUMER_PROTOCOL = "consumer";
 
@@ -51,11 +51,11 @@ final class GroupCalls {
         this.descriptions = new GroupDescriptions(coordinators);
     }
 
-    /** Gathers what each broker lists; done when the last has answered. */
+    /** Collects the listings of all brokers. It completes when the last broker has answered. */
     private static final class Gathering {
         private final ListConsumerGroupsResult result =
                 new ListConsumerGroupsResult(new CompletableFuture<>(), new CompletableFuture<>());
-        /** In no order but the one that Kafka's users see: that of a hash map. */
+        /** A hash map, so that the order is the one that Kafka's users see. */
         private final Map<String, ConsumerGroupListing> listings = new HashMap<>();
 
         private final List<ApiException> errors = new ArrayList<>();
@@ -77,7 +77,7 @@ final class GroupCalls {
                 Target.ANY,
                 new Question(
                         ApiKeys.METADATA,
-                        // Before version 1 no topics means all of them; the answer is the same, only longer.
+                        // In version 0, an empty list means all topics. That only makes the response longer.
                         version -> new MetadataRequestData()
                                 .setTopics(new ArrayList<>())
                                 .setAllowAutoTopicCreation(true),

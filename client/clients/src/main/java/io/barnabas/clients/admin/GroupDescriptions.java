@@ -115,7 +115,7 @@ final class GroupDescriptions {
                 AclOperation.ofBits(group.authorizedOperations()));
     }
 
-    /** Every version of an assignment begins with its number and what version 0 has; what follows is not needed. */
+    /** Reads the version number and the fields of version 0, with which every version of an assignment begins. */
     private static MemberAssignment assignment(byte[] bytes) {
         if (bytes.length == 0) {
             return MemberAssignment.NOTHING;

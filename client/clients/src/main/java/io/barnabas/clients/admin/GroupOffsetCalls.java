@@ -104,7 +104,7 @@ final class GroupOffsetCalls {
         return request.setGroups(asking);
     }
 
-    /** Null for null: everything. */
+    /** Groups the partition numbers by topic. Null, which means all partitions, stays null. */
     private static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {
         if (partitions == null) {
             return null;
@@ -206,7 +206,7 @@ final class GroupOffsetCalls {
         return new OffsetCommitRequestData().setGroupId(groupId).setTopics(topics);
     }
 
-    /** The coordinator's own trouble is the group's; every other error is its partition's. */
+    /** Returns a temporary coordinator error for the whole group. Any other error fails only its partition. */
     private static Errors onCommitted(OffsetCommitResponseData response, Futures<TopicPartition, Void> futures) {
         Errors ofGroup = Errors.NONE;
         for (OffsetCommitResponseData.OffsetCommitResponseTopic topic : response.topics()) {

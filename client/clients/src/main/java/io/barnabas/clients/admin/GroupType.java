@@ -1,6 +1,6 @@
 package io.barnabas.clients.admin;
 
-/** By which protocol a group's members agree (KIP-848, KIP-932). */
+/** The protocol that the members of a group use (KIP-848, KIP-932). */
 public enum GroupType {
     UNKNOWN("Unknown"),
     CONSUMER("Consumer"),

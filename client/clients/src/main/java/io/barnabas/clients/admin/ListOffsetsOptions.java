@@ -3,7 +3,7 @@ package io.barnabas.clients.admin;
 /**
  * Options for listing offsets.
  *
- * @param readCommitted whether the end is that of what transactions have finished, and not that of everything written
+ * @param readCommitted whether the end is the last stable offset instead of the high watermark
  * @param timeoutMs when to give up, in ms; null for {@code default.api.timeout.ms}
  */
 public record ListOffsetsOptions(boolean readCommitted, Integer timeoutMs) {

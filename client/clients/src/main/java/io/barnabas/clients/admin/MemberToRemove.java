@@ -1,7 +1,7 @@
 package io.barnabas.clients.admin;
 
 /**
- * A static member that is to leave (KIP-345).
+ * A static member to remove from its group (KIP-345).
  *
  * @param groupInstanceId its {@code group.instance.id}
  */

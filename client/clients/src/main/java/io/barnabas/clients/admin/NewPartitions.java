@@ -3,9 +3,9 @@ package io.barnabas.clients.admin;
 import java.util.List;
 
 /**
- * A topic's growth.
+ * A request to add partitions to a topic.
  *
- * @param totalCount how many partitions it shall have altogether
+ * @param totalCount the number of partitions after the change
  * @param assignments broker ids for each new partition; null to let the broker choose
  */
 public record NewPartitions(int totalCount, List<List<Integer>> assignments) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A topic to be created.
+ * Describes a topic to create.
  *
  * @param name its name
  * @param partitions the number of partitions; -1 for the broker's default or if {@code assignments} defines them

@@ -34,13 +34,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Calls that the leader of each partition answers: first who that is, then the question itself, again if it has moved.
+ * Calls that go to the leader of each partition. Each call finds the leader and then sends the request. It repeats both steps if
+ * the leader has moved.
  */
 final class PartitionCalls {
     /** The result for one partition. */
     record Result<V>(TopicPartition partition, Errors error, V value) {}
 
-    /** The question, and how to read its answer. */
+    /** A request, and how to read its response. */
     record Inquiry<V>(
             String name,
             ApiKeys api,
@@ -200,9 +201,7 @@ final class PartitionCalls {
                 deadlineMs);
     }
 
-    /**
-     * @param left the partitions not asked about yet; those that are asked about now leave it
-     */
+    /** @param left the partitions without a request yet; this method removes those that it handles */
     private <V> void askLeaders(
             Set<TopicPartition> left,
             Inquiry<V> inquiry,
@@ -232,8 +231,8 @@ final class PartitionCalls {
         byLeader.forEach(
                 (leader, led) -> submission.submit(leaderCall(leader, led, inquiry, futures, deadlineMs), deadlineMs));
         if (retriable != null) {
-            // The loop retries the remaining partitions later, so a partition without a leader does not delay the
-            // others.
+            // The loop retries the remaining partitions later.
+            // So a partition without a leader does not delay the others.
             throw retriable;
         }
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Calls that the controller answers about who holds and leads which partition. */
+/** Calls to the controller about the leaders and replicas of partitions. */
 final class PlacementCalls {
     private final Consumer<AdminCall> submit;
     private final int requestTimeoutMs;

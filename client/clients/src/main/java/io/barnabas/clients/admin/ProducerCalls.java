@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Calls about what partitions remember of producers, and about ending a transaction in one of them (KIP-664). */
+/** Calls that describe the producers of partitions, or abort a transaction in one partition (KIP-664). */
 final class ProducerCalls {
     private final PartitionCalls partitions;
     private final Submission submission;
@@ -49,7 +49,7 @@ final class ProducerCalls {
                 timeoutMs);
     }
 
-    /** What one replica remembers, whether it leads or follows. */
+    /** Describes the producers at one replica, which may be a leader or a follower. */
     Map<TopicPartition, CompletableFuture<List<ProducerState>>> describeOn(
             int broker, Collection<TopicPartition> asked, long timeoutMs) {
         Futures<TopicPartition, List<ProducerState>> futures = new Futures<>(asked);

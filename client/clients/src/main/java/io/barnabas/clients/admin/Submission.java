@@ -2,7 +2,7 @@ package io.barnabas.clients.admin;
 
 /** Submits the follow-up calls of a call. All of them share its deadline. */
 interface Submission {
-    /** Hands a call to the loop, with the time at which everything must be over. */
+    /** Submits a call to the loop, with the deadline of the whole operation. */
     void submit(AdminCall call, long deadlineMs);
 
     long nowMs();

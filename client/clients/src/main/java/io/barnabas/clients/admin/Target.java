@@ -2,7 +2,7 @@ package io.barnabas.clients.admin;
 
 /** Selects the broker that a call is sent to. */
 sealed interface Target {
-    /** Every broker. */
+    /** Any broker. */
     record AnyBroker() implements Target {}
 
     /** The controller alone. */

@@ -168,7 +168,7 @@ final class TopicCalls {
         return topic;
     }
 
-    /** Those names a request can carry; the others fail at once. */
+    /** Returns the names that a request can carry. The futures of the other names fail at once. */
     static <V> List<String> representable(Collection<String> names, Futures<String, V> futures) {
         List<String> usable = new ArrayList<>(names.size());
         for (String name : names) {

@@ -4,7 +4,7 @@ import io.barnabas.common.Uuid;
 import java.util.List;
 
 /**
- * A topic in full.
+ * The description of a topic.
  *
  * @param internal whether it belongs to the brokers
  * @param partitions in the order of their numbers

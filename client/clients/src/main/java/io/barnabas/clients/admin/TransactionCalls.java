@@ -122,7 +122,7 @@ final class TransactionCalls {
         String start = request + " request for transactionalId `" + id + "` failed ";
         return switch (failure.error()) {
             case TRANSACTIONAL_ID_AUTHORIZATION_FAILED ->
-                // The search for the coordinator has a text of its own.
+                // A failure of FindCoordinator already has its own message.
                 failure.getMessage().equals(failure.error().message())
                         ? failure.error().exception(start + "due to authorization failure")
                         : failure;
@@ -135,7 +135,7 @@ final class TransactionCalls {
         };
     }
 
-    /** Gathers what each broker lists; done when the last has answered. */
+    /** Collects the listings of all brokers. It completes when the last broker has answered. */
     private static final class Gathering {
         private final CompletableFuture<Map<Integer, List<TransactionListing>>> result = new CompletableFuture<>();
         private final Map<Integer, List<TransactionListing>> listings = new TreeMap<>();
@@ -205,7 +205,7 @@ final class TransactionCalls {
     private static List<TransactionListing> listings(ListTransactionsResponseData response, int broker) {
         Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.COORDINATOR_NOT_AVAILABLE) {
-            // Not to be asked again: it is about to stop.
+            // Do not retry, because the broker is shutting down.
             throw Errors.UNKNOWN_SERVER_ERROR.exception("ListTransactions request sent to broker " + broker
                     + " failed because the coordinator is shutting down");
         }

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread at a time into the consumer: a second application thread is refused, and the heartbeat thread is kept
- * out by the lock while a call runs, but not while a call runs the application's own code.
+ * Lets one thread at a time use the consumer. A second application thread gets an exception. A lock keeps the heartbeat thread
+ * out during a call, except while the call runs the application's code.
  */
 final class Access {
     private static final long NOBODY = -1;
@@ -34,7 +34,7 @@ final class Access {
         }
     }
 
-    /** Begins the last call there is; false when it was made before. {@link #exitClosed} ends it. */
+    /** Begins the closing call, which {@link #exitClosed} ends. Returns false if the consumer is already closed. */
     boolean enterToClose() {
         acquire();
         if (closed) {
@@ -44,7 +44,7 @@ final class Access {
         return true;
     }
 
-    /** Ends the last call: every later one is refused. */
+    /** Ends the closing call. All later calls are refused. */
     void exitClosed() {
         closed = true;
         exit();

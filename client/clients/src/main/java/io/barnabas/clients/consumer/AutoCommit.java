@@ -35,7 +35,7 @@ final class AutoCommit {
         return enabled;
     }
 
-    /** Begins to commit when that is due and the last one has ended. */
+    /** Starts a commit if one is due and the previous one has finished. */
     void poll(long nowMs) {
         if (!enabled) {
             return;
@@ -65,12 +65,12 @@ final class AutoCommit {
         }
     }
 
-    /** Begins to commit now, before partitions go elsewhere; null when nothing is to be committed. */
+    /** Starts a commit now, before partitions are revoked. Returns null if automatic commits are disabled. */
     OffsetCommits.Commit now() {
         return enabled ? commits.begin(positions.consumed(), null) : null;
     }
 
-    /** The next one is an interval away: partitions have just been assigned. */
+    /** Restarts the interval, because partitions have just been assigned. */
     void restart(long nowMs) {
         nextMs = nowMs + intervalMs;
     }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Answers a consumer's questions about topics and offsets of any partition. */
+/** Looks up topics and the offsets of any partition for a consumer. */
 final class ClusterQueries {
     private static final int FIRST_VERSION_WITH_CREATION = 4;
 
@@ -49,7 +49,7 @@ final class ClusterQueries {
         this.createTopics = createTopics;
     }
 
-    /** Offsets found; of a partition that has nothing of the sort the offset is negative. */
+    /** Looks up offsets by time stamp. A partition without a match gets a negative offset. */
     Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> timestamps, long timeoutMs) {
         Set<String> added = new LinkedHashSet<>();
         for (TopicPartition partition : timestamps.keySet()) {
@@ -127,7 +127,7 @@ final class ClusterQueries {
         return question.answer;
     }
 
-    /** One question and its answer. */
+    /** One request and its response. */
     private final class Question {
         private final List<String> topics;
         private boolean asked;
@@ -159,7 +159,7 @@ final class ClusterQueries {
             } else {
                 request.setTopics(List.of(new MetadataRequestTopic().setName(topics.get(0))));
             }
-            // Before version 4 the broker decides alone.
+            // Before version 4, only the broker's setting decides whether a topic is created.
             return request.setAllowAutoTopicCreation(
                     version < FIRST_VERSION_WITH_CREATION || createTopics && topics != null);
         }

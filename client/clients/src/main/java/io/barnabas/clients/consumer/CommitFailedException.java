@@ -11,7 +11,7 @@ public final class CommitFailedException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** The group has moved on without this member. */
+    /** The group has rebalanced without this member, because it did not poll in time. */
     static CommitFailedException tooSlow(int maxPollIntervalMs) {
         return new CommitFailedException("Offset commit cannot be completed since the group has already rebalanced and "
                 + "assigned the partitions to another member: the time between two calls of poll() was longer than "
@@ -30,7 +30,7 @@ public final class CommitFailedException extends RuntimeException {
                         + "max.poll.interval.ms, or handle fewer records per poll() by lowering max.poll.records.");
     }
 
-    /** The consumer whose offsets were to be part of a transaction is no longer the member it was (KIP-447). */
+    /** The consumer's group metadata is out of date, so its offsets cannot be part of the transaction (KIP-447). */
     public static CommitFailedException ofTransaction(String why) {
         return new CommitFailedException(
                 "Transaction offset Commit failed due to consumer group metadata mismatch: " + why);

@@ -33,7 +33,7 @@ final class CompletedFetch {
     private BatchReader records;
     private TimestampType timestampType;
     private int batchEpoch;
-    /** The record the reader is at has not been handed out. */
+    /** Whether the reader's current record has not been returned yet. */
     private boolean pending;
 
     private RuntimeException failure;
@@ -66,7 +66,7 @@ final class CompletedFetch {
         return partition;
     }
 
-    /** The offset after the last record handed out, or left out. */
+    /** The offset after the last record that was returned or skipped. */
     long nextOffset() {
         return nextOffset;
     }
@@ -80,7 +80,7 @@ final class CompletedFetch {
         return drained;
     }
 
-    /** Drops what has not been handed out. */
+    /** Drops the records that have not been returned. */
     void discard() {
         drained = true;
         closeBatch();
@@ -111,7 +111,7 @@ final class CompletedFetch {
         return count;
     }
 
-    /** Goes to the next record that is to be handed out; false when there is none. */
+    /** Advances to the next record to return. Returns false if there is none. */
     private boolean advance() {
         if (failure != null) {
             throw failure;
@@ -142,7 +142,7 @@ final class CompletedFetch {
     private void nextBatch() {
         closeBatch();
         if (batch != null) {
-            // Compaction may have taken the batch's last records; its end counts all the same.
+            // Compaction may have removed the batch's last records. The position still moves to its end.
             nextOffset = Math.max(nextOffset, batch.nextOffset());
             lastEpoch = batch.partitionLeaderEpoch();
             batch = null;

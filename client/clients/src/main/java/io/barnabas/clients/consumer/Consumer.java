@@ -28,9 +28,9 @@ import java.util.regex.Pattern;
  * throws {@link ConcurrentModificationException}. All work happens inside the calls, mainly in {@link #poll}. A
  * background thread only sends heartbeats.
  *
- * <p>Calls that wait without a {@code Duration} wait for {@code default.api.timeout.ms} and then throw {@link
- * TimeoutException}; all that wait may throw {@link WakeupException}, {@link InterruptException}, and {@link
- * ApiException} for what waiting cannot cure.
+ * <p>Calls that wait without a {@code Duration} wait for {@code default.api.timeout.ms} and then throw {@link TimeoutException};
+ * all that wait may throw {@link WakeupException}, {@link InterruptException}, and {@link ApiException} for errors that are not
+ * retriable.
  *
  * @param <K> keys
  * @param <V> values
@@ -81,15 +81,15 @@ public final class Consumer<K, V> implements AutoCloseable {
         return coordinator;
     }
 
-    /** Reads what a group gives it of these topics, until the next call; see {@link #subscribe(Collection, ConsumerRebalanceListener)}. */
+    /** Subscribes to these topics without a listener. See {@link #subscribe(Collection, ConsumerRebalanceListener)}. */
     public void subscribe(Collection<String> topics) {
         subscribe(topics, null);
     }
 
     /**
-     * Reads what a group gives it of these topics; it joins with the next {@link #poll}.
+     * Subscribes to these topics. The consumer joins its group in the next {@link #poll}.
      *
-     * @param topics all that it is to read: they replace those of an earlier call; none is {@link #unsubscribe}
+     * @param topics they replace those of an earlier call; an empty collection is the same as {@link #unsubscribe}
      * @param listener notified of assigned and revoked partitions; may be null
      * @throws InvalidGroupIdException without a {@code group.id}
      * @throws IllegalStateException when it reads by pattern or by assignment
@@ -224,8 +224,8 @@ public final class Consumer<K, V> implements AutoCloseable {
     }
 
     /**
-     * The next records, at most {@code max.poll.records} of them; waits for the first up to the time given. A member that
-     * does not call this at least every {@code max.poll.interval.ms} loses its partitions.
+     * Returns at most {@code max.poll.records} records. It waits up to the time-out for the first one. A member that does not
+     * call this at least every {@code max.poll.interval.ms} loses its partitions.
      *
      * @throws IllegalStateException when there is nothing to read
      * @throws NoOffsetForPartitionException when there is no position and {@code auto.offset.reset=none}
@@ -240,7 +240,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Reads on from this offset. */
+    /** Continues at this offset. */
     public void seek(TopicPartition partition, long offset) {
         seek(partition, new SeekTarget(offset, Optional.empty()));
     }
@@ -267,7 +267,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Reads on from the first offset there is; all partitions when none is named. */
+    /** Continues at the log start offset. An empty collection means all assigned partitions. */
     public void seekToBeginning(Collection<TopicPartition> partitions) {
         access.enter();
         try {
@@ -277,7 +277,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Reads on from the end; all partitions when none is named. */
+    /** Continues at the end of the log. An empty collection means all assigned partitions. */
     public void seekToEnd(Collection<TopicPartition> partitions) {
         access.enter();
         try {
@@ -291,7 +291,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         return partitions.isEmpty() ? List.copyOf(positions.partitions()) : partitions;
     }
 
-    /** Hands out nothing of these until {@link #resume}. */
+    /** Returns no records of these partitions until {@link #resume}. */
     public void pause(Collection<TopicPartition> partitions) {
         access.enter();
         try {
@@ -321,13 +321,13 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** The offset of the next record, found out if need be. */
+    /** Returns the offset of the next record. It asks the brokers if necessary. */
     public long position(TopicPartition partition) {
         return position(partition, apiTimeout);
     }
 
     /**
-     * The offset of the next record, found out if need be.
+     * Returns the offset of the next record. It asks the brokers if necessary.
      *
      * @throws IllegalStateException when the partition is not read
      */
@@ -372,13 +372,13 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Commits these. */
+    /** Commits these offsets. */
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
         commitSync(offsets, apiTimeout);
     }
 
     /**
-     * Commits these: each the offset of the next record to be read.
+     * Commits these offsets. Each is the offset of the next record to read.
      *
      * @throws CommitFailedException when the group has given the partitions to others
      * @throws RebalanceInProgressException when a rebalance is under way: {@link #poll} completes it
@@ -409,7 +409,7 @@ public final class Consumer<K, V> implements AutoCloseable {
     }
 
     /**
-     * Begins to commit these. It is not tried again.
+     * Starts to commit these offsets. A failed commit is not retried.
      *
      * @param callback receives the result in a later call; may be null
      */
@@ -534,7 +534,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Who this member is now. */
+    /** Returns the current group metadata of this member. */
     public ConsumerGroupMetadata groupMetadata() {
         access.enter();
         try {
@@ -563,7 +563,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Makes the call that waits, or the next one, throw {@link WakeupException}. For any thread. */
+    /** Makes the waiting call, or else the next one, throw {@link WakeupException}. Any thread may call it. */
     public void wakeup() {
         waiter.wakeup();
     }

@@ -50,7 +50,7 @@ public final class ConsumerConfig {
     private static final int RECEIVE_BUFFER_BYTES = 64 * 1024;
     private static final String READ_COMMITTED = "read_committed";
     private static final String LOGGER = "org.apache.kafka.clients.consumer.ConsumerConfig";
-    /** Keys of Kafka's consumer that are taken and have nothing to change here. */
+    /** Keys of Kafka's consumer that are accepted but have no effect here. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "group.protocol",
             "internal.leave.group.on.close",
@@ -176,7 +176,7 @@ public final class ConsumerConfig {
         }
     }
 
-    /** New ones, in the order of preference. */
+    /** Creates the assignors, in the order of preference. */
     @SuppressWarnings("unchecked")
     List<ConsumerPartitionAssignor> assignors() {
         return Assignors.named((List<String>) values.get(PARTITION_ASSIGNMENT_STRATEGY));

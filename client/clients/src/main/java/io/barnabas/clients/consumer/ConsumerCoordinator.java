@@ -54,7 +54,7 @@ final class ConsumerCoordinator implements GroupProtocol {
 
     /** The topics this member last joined with; null before it has. */
     private Set<String> joinedTopics;
-    /** As the leader: what the last assignment was made from; null for others. */
+    /** The partition counts on which the last assignment was based; null unless this member is the leader. */
     private SortedMap<String, Integer> assignedFrom;
 
     private ClusterMetadata lookedAt;
@@ -115,8 +115,7 @@ final class ConsumerCoordinator implements GroupProtocol {
             if (!subscriptions.isUndetermined()) {
                 startHeartbeats();
                 if (metadata.updates() == 0) {
-                    // Like Kafka's consumer, this one reports a topic that it may not read before a group that it may
-                    // not join.
+                    // Like Kafka's consumer, this one reports an unauthorized topic before an unauthorized group.
                     locator.ready();
                 } else {
                     maybeRequestRejoin();
@@ -132,7 +131,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         runCallbacks();
     }
 
-    /** What keeps the member alive while a call waits for something else. */
+    /** Sends heartbeats and pending commits while a call waits for something else. */
     void tick() {
         membership.tick();
         commits.send();
@@ -206,8 +205,8 @@ final class ConsumerCoordinator implements GroupProtocol {
     @Override
     public boolean onJoinPrepare(Generation generation) {
         if (!cooperative && generation.isMember()) {
-            // This happens before the commit. Otherwise the next owner would read the records again that are returned
-            // during the commit.
+            // This comes before the commit.
+            // Otherwise records could be returned during the commit, and the next owner would read them again.
             positions.revoking(positions.partitions());
         }
         if (!isCommittedBeforeJoin(generation)) {
@@ -298,7 +297,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         return shares;
     }
 
-    /** Whether there is metadata of all topics of the group, or at least an answer that should have had it. */
+    /** Whether the metadata has all topics of the group, or has been updated since they were requested. */
     private boolean isKnown(Set<String> topics) {
         subscriptions.setGroupTopics(topics);
         if (metadata.cluster().topics().keySet().containsAll(topics)) {
@@ -364,7 +363,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         rebalances.throwFailure();
     }
 
-    /** Gives up all partitions and leaves the group, or only forgets what was assigned by hand. */
+    /** Commits if automatic commits are on, gives up the partitions that the group has assigned, and leaves the group. */
     void leave(String reason) {
         if (subscriptions.byGroup()) {
             autoCommitBeforeLeaving();
@@ -397,7 +396,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         rebalances.throwFailure();
     }
 
-    /** Begins to commit everything read, if that is to be done without being asked; null when not. */
+    /** Starts an automatic commit of all positions. Returns null if this consumer does not commit automatically. */
     OffsetCommits.Commit autoCommitNow() {
         return subscriptions.isFollowed() ? null : autoCommit.now();
     }
@@ -417,7 +416,7 @@ final class ConsumerCoordinator implements GroupProtocol {
         return Math.min(waitMs, autoCommit.waitMs(client.nowMs()));
     }
 
-    /** Commits what was read, again while the coordinator is on the move and there is time. */
+    /** Makes the last automatic commit. It retries after retriable errors until the deadline. */
     private void commitLast(long deadlineMs, Waiter waiter) {
         OffsetCommits.Commit last = autoCommitNow();
         waiter.awaitQuietly(deadlineMs, () -> !commits.isBusy());

@@ -13,13 +13,13 @@ import java.util.Collection;
  * in.
  */
 public interface ConsumerRebalanceListener {
-    /** The group is about to give these to others: the last moment to commit for them. */
+    /** The group is about to revoke these partitions. This is the last chance to commit their offsets. */
     void onPartitionsRevoked(Collection<TopicPartition> partitions);
 
-    /** These are read from now on. Called after every rebalance, with nothing when nothing was added. */
+    /** The group has assigned these partitions. Called after every rebalance, even if the collection is empty. */
     void onPartitionsAssigned(Collection<TopicPartition> partitions);
 
-    /** These already belong to others, since the group gave this member up: a commit for them would be refused. */
+    /** The group has removed this member, so other members may own these partitions. A commit for them would fail. */
     default void onPartitionsLost(Collection<TopicPartition> partitions) {
         onPartitionsRevoked(partitions);
     }

@@ -16,7 +16,7 @@ final class GroupCommits {
         this.waiter = waiter;
     }
 
-    /** Commits, trying again as long as that may help; the callbacks of earlier commits run before it returns. */
+    /** Commits and retries after retriable errors. The callbacks of earlier commits run before it returns. */
     void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
         OffsetCommits commits = coordinator.commits();
         OffsetCommits.Commit[] current = {commits.begin(offsets, null)};
@@ -45,7 +45,7 @@ final class GroupCommits {
         }
     }
 
-    /** What is committed; null for what is not. */
+    /** Returns the committed offsets; null for a partition without one. */
     Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, long timeoutMs) {
         Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
         if (partitions.isEmpty()) {

@@ -10,9 +10,9 @@ import java.util.Map;
 @FunctionalInterface
 public interface OffsetCommitCallback {
     /**
-     * @param offsets what was to be committed
-     * @param exception null when it was; {@link RetriableCommitFailedException} when trying again may help, {@link
-     *     CommitFailedException} when the group has given this member up
+     * @param offsets the offsets of the commit
+     * @param exception null after a success; {@link RetriableCommitFailedException} if a retry may help,
+     *     {@link CommitFailedException} if the group has removed this member
      */
     void onComplete(Map<TopicPartition, OffsetAndMetadata> offsets, Exception exception);
 }

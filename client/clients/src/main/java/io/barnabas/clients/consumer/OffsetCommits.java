@@ -82,9 +82,7 @@ final class OffsetCommits {
     private final Deque<Commit> ended = new ArrayDeque<>();
     private int inFlight;
 
-    /**
-     * @param byGroup whether the group shares out the partitions, so that only its members may commit
-     */
+    /** @param byGroup whether the group assigns the partitions, so that only its members may commit */
     OffsetCommits(
             NetworkClient client,
             CoordinatorLocator locator,
@@ -114,7 +112,7 @@ final class OffsetCommits {
         return commit;
     }
 
-    /** Sends what waits for the coordinator. */
+    /** Sends the commits that wait for the coordinator. */
     void send() {
         while (!waiting.isEmpty()) {
             Node coordinator = locator.ready();
@@ -246,7 +244,7 @@ final class OffsetCommits {
         return inFlight > 0 || !waiting.isEmpty();
     }
 
-    /** Does not send a commit any more that still waits for the coordinator. */
+    /** Drops a commit if it still waits for the coordinator. */
     void abandon(Commit commit) {
         waiting.remove(commit);
     }

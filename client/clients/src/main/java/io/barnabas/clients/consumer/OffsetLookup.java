@@ -27,7 +27,7 @@ import java.util.Set;
 final class OffsetLookup {
     private static final short FIRST_VERSION_WITH_ONE_OFFSET = 1;
 
-    /** Takes what is found, partition by partition. */
+    /** Receives the result of each partition. */
     interface Sink {
         void found(TopicPartition partition, OffsetAndTimestamp offset);
 

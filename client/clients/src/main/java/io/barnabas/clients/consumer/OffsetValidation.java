@@ -32,7 +32,7 @@ import java.util.Set;
  */
 final class OffsetValidation {
     private static final String LOGGER = "org.apache.kafka.clients.consumer.internals.SubscriptionState";
-    /** Before it, only brokers may ask. */
+    /** Older versions are for brokers only. */
     private static final short FIRST_VERSION_FOR_CLIENTS = 3;
 
     private static final int UNDEFINED = -1;
@@ -59,9 +59,9 @@ final class OffsetValidation {
     }
 
     /**
-     * Asks what can be asked now.
+     * Sends the validation requests that are due.
      *
-     * @throws LogTruncationException when records were read that no longer exist, and the settings forbid to choose
+     * @throws LogTruncationException when records were read that no longer exist, and {@code auto.offset.reset=none}
      */
     void poll() {
         if (failure != null) {

@@ -69,7 +69,7 @@ final class PollLoop<K, V> {
                 records = collect();
             }
             if (!records.isEmpty()) {
-                // The next answer travels while the caller is busy with this one.
+                // Prefetch, so that the next response arrives while the caller processes these records.
                 fetcher.sendFetches();
                 client.poll(0);
                 return records;

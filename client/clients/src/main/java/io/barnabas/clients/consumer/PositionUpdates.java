@@ -41,9 +41,9 @@ final class PositionUpdates {
     }
 
     /**
-     * Asks what can be asked now.
+     * Sends the offset requests that are due.
      *
-     * @throws NoOffsetForPartitionException when there is nothing committed and the settings forbid to choose
+     * @throws NoOffsetForPartitionException when there is no committed offset, and {@code auto.offset.reset=none}
      */
     void poll() {
         if (failure != null) {

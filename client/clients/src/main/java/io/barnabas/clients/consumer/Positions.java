@@ -51,7 +51,7 @@ final class Positions {
     private final Map<TopicPartition, Progress> byPartition = new LinkedHashMap<>();
 
     /**
-     * Reads exactly these from now on; those read already keep their position.
+     * Assigns exactly these partitions. Those that were already assigned keep their position.
      *
      * @param start where new ones begin; null for what the group has committed
      */
@@ -142,7 +142,7 @@ final class Positions {
         return due == null ? Map.of() : due;
     }
 
-    /** Partitions that begin where the group has committed, and do not know where that is. */
+    /** Partitions whose committed offset must be requested now. */
     Set<TopicPartition> wantingCommitted(long nowMs) {
         Set<TopicPartition> wanting = null;
         for (Map.Entry<TopicPartition, Progress> entry : byPartition.entrySet()) {
@@ -155,7 +155,7 @@ final class Positions {
         return wanting == null ? Set.of() : wanting;
     }
 
-    /** Partitions whose log may have been cut below the position since that was taken. */
+    /** Partitions whose position must be validated now, because the log may have been truncated below it. */
     List<TopicPartition> wantingValidation(long nowMs) {
         List<TopicPartition> wanting = null;
         for (Map.Entry<TopicPartition, Progress> entry : byPartition.entrySet()) {
@@ -168,7 +168,7 @@ final class Positions {
         return wanting == null ? List.of() : wanting;
     }
 
-    /** A new leader may have cut the log: what has an epoch is checked before it is read on. */
+    /** A new leader may have truncated the log. So a position with an epoch is validated before the next fetch. */
     void onLeaderEpoch(TopicPartition partition, int leaderEpoch) {
         Progress progress = byPartition.get(partition);
         if (progress != null && leaderEpoch > progress.validatedEpoch) {
@@ -180,7 +180,7 @@ final class Positions {
         }
     }
 
-    /** The log holds what was read before the position. */
+    /** Marks the position as valid: the log still contains the records before it. */
     void validated(TopicPartition partition) {
         Progress progress = byPartition.get(partition);
         if (progress != null) {
@@ -189,7 +189,7 @@ final class Positions {
         }
     }
 
-    /** Moves on after records were handed out. */
+    /** Advances the position after records were returned. */
     void advance(TopicPartition partition, long offset, int epoch) {
         Progress progress = byPartition.get(partition);
         if (progress != null) {
@@ -232,12 +232,12 @@ final class Positions {
         return paused;
     }
 
-    /** Hands out nothing of these any more: they are on their way to another member. */
+    /** Stops returning records of these partitions, because they are being revoked. */
     void revoking(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> progress(partition).beingRevoked = true);
     }
 
-    /** Whether records of the partition may be handed out. */
+    /** Whether records of the partition may be returned. */
     boolean isReadable(TopicPartition partition) {
         Progress progress = byPartition.get(partition);
         return progress != null && progress.isReadable();
@@ -264,7 +264,7 @@ final class Positions {
         return false;
     }
 
-    /** What a commit of everything read would hold. */
+    /** Returns all known positions as offsets to commit. */
     Map<TopicPartition, OffsetAndMetadata> consumed() {
         Map<TopicPartition, OffsetAndMetadata> consumed = new LinkedHashMap<>();
         byPartition.forEach((partition, progress) -> {

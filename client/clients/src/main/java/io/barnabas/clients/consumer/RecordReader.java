@@ -7,7 +7,7 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.TimestampType;
 import java.util.List;
 
-/** Makes what the user gets of what the broker sent. */
+/** Converts fetched records to the {@link ConsumerRecord}s that the application receives. */
 final class RecordReader<K, V> {
     private final Deserializer<K> keyDeserializer;
     private final Deserializer<V> valueDeserializer;

@@ -1,6 +1,6 @@
 package io.barnabas.clients.consumer;
 
-/** An asynchronous commit failed for a reason that may pass; a later commit covers what it would have kept. */
+/** An asynchronous commit failed for a temporary reason. A later commit includes its progress. */
 public final class RetriableCommitFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

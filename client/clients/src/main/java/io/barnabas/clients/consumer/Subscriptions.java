@@ -57,7 +57,7 @@ final class Subscriptions {
         metadata.requestUpdate();
     }
 
-    /** Reads these partitions and no others, without a group sharing them out. */
+    /** Assigns exactly these partitions, without a group assignment. */
     void assign(Collection<TopicPartition> partitions, OffsetResetStrategy start) {
         become(Kind.PARTITIONS);
         Set<String> names = new TreeSet<>();
@@ -95,7 +95,7 @@ final class Subscriptions {
         positions.assign(Set.of(), null);
     }
 
-    /** Whether a group shares out the partitions. */
+    /** Whether a group assigns the partitions. */
     boolean byGroup() {
         return kind == Kind.TOPICS || kind == Kind.PATTERN;
     }
@@ -135,7 +135,7 @@ final class Subscriptions {
         return true;
     }
 
-    /** Needs metadata of all topics of the group too, for this member leads it. */
+    /** Also requests metadata for all topics of the group, because this member is the leader. */
     void setGroupTopics(Set<String> names) {
         if (kind == Kind.TOPICS && !names.equals(groupTopics)) {
             groupTopics = names;
@@ -163,7 +163,7 @@ final class Subscriptions {
         topics = matching;
     }
 
-    /** Whether the topics that require a group are still unknown. */
+    /** Whether the subscription is a pattern that has not been matched against metadata yet. */
     boolean isUndetermined() {
         return kind == Kind.PATTERN && matched == null;
     }

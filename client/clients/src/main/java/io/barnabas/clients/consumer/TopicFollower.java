@@ -24,12 +24,12 @@ final class TopicFollower {
         this.excludeInternal = excludeInternal;
     }
 
-    /** Whether the first look is still to come. */
+    /** Whether this metadata has not been examined yet. */
     boolean isNew(ClusterMetadata cluster) {
         return cluster != seen;
     }
 
-    /** Whether an earlier look has determined the topics, even if there were none. */
+    /** Whether earlier metadata has determined the topics, even if there were none. */
     boolean hasSeenTopics() {
         return seenTopics;
     }

@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Waits for answers inside a call, keeping everything else alive; notices what must end the wait early. */
+/**
+ * Waits for responses inside a call and keeps the group membership alive meanwhile. Wakeups, interrupts and fatal errors end the
+ * wait early.
+ */
 final class Waiter {
-    /** So that a wait without an end is still a wait the clock can count. */
+    /** Caps an unlimited wait, so that its deadline does not overflow. */
     private static final long LONGEST_MS = Long.MAX_VALUE / 4;
 
     /** A condition that is checked after each round of the network. */
@@ -66,15 +69,15 @@ final class Waiter {
         return roundMs;
     }
 
-    /** For any thread. */
+    /** Ends the current or the next wait. Any thread may call it. */
     void wakeup() {
         wakeup = true;
         client.wakeup();
     }
 
     /**
-     * Throws what ends a wait: a wakeup, an interrupt, a cluster that cannot be reached, a refused login, a topic that
-     * cannot be read. It throws a refused login once. The next call tries again.
+     * Throws after a wakeup or an interrupt, and for an unreachable cluster, a refused login or an unreadable topic. A refused
+     * login is thrown once. The next call tries again.
      */
     void throwIfHopeless() {
         if (wakeup) {
@@ -95,7 +98,7 @@ final class Waiter {
             badTopics = badTopics(cluster);
         }
         if (badTopics != null) {
-            // Checked once per response, so that errors of topics that are no longer needed end.
+            // Thrown once per metadata response, so that the errors stop when the topics are no longer needed.
             RuntimeException thrown = badTopics;
             badTopics = null;
             throw thrown;
@@ -139,7 +142,7 @@ final class Waiter {
         }
     }
 
-    /** Waits like {@link #await}, but nothing ends it before the condition or the time. Returns whether it was met. */
+    /** Waits like {@link #await}, but only the condition or the deadline ends the wait. Returns whether the condition was met. */
     boolean awaitQuietly(long deadlineMs, Condition condition) {
         while (!condition.isMet()) {
             long leftMs = deadlineMs - client.nowMs();

@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** The broker does not allow this client to do what it asked. */
+/** The broker does not authorize this client for the request. */
 public class AuthorizationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -19,7 +19,7 @@ public final class ClientExceptions {
                 : failure.error().exceptionName();
     }
 
-    /** Whether a broker refused the connection's login, or one side the certificate of the other. */
+    /** Whether a broker refused the login, or one side rejected the other's certificate. */
     public static boolean isAuthentication(ApiException failure) {
         return failure instanceof SslAuthenticationException || AUTHENTICATION.contains(failure.error());
     }
@@ -44,7 +44,7 @@ public final class ClientExceptions {
     }
 
     /**
-     * What a producer throws.
+     * The exception that a producer throws for the error.
      *
      * @param text null for the error's own
      */

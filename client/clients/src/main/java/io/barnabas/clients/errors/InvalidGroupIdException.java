@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** There is no {@code group.id}, and what was asked needs one. */
+/** The operation needs a {@code group.id}, and none is set. */
 public final class InvalidGroupIdException extends ApiException {
     private static final long serialVersionUID = 1L;
 

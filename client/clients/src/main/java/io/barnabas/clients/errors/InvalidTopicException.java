@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** A topic has a name that no topic can have. */
+/** The name of a topic is invalid. */
 public final class InvalidTopicException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** The group is being rebalanced: what was asked cannot be done until a call of poll() has completed it. */
+/** The group is rebalancing. The operation is possible again after a call of poll() has completed the rebalance. */
 public final class RebalanceInProgressException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** The client refused the certificate of the broker, or the broker that of the client. The cause says why. */
+/** The client rejected the broker's certificate, or the broker rejected the client's. The cause says why. */
 public final class SslAuthenticationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

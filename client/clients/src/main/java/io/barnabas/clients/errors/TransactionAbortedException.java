@@ -3,7 +3,7 @@ package io.barnabas.clients.errors;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
-/** A record was not written, or what was written does not count, because its transaction is aborted. */
+/** A record failed because its transaction was aborted. If it was written, it does not count. */
 public final class TransactionAbortedException extends ApiException {
     private static final long serialVersionUID = 1L;
 

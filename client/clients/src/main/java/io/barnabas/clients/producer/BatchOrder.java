@@ -9,7 +9,7 @@ enum BatchOrder {
      * next batch may go to another broker when the leader has moved.
      */
     ONE_AT_A_TIME,
-    /** Nothing. */
+    /** The order is not protected. */
     NONE;
 
     static BatchOrder of(ProducerConfig config) {

@@ -35,9 +35,9 @@ final class BufferMemory {
     }
 
     /**
-     * Takes so many bytes, waiting for them up to {@code maxBlockMs}.
+     * Reserves the bytes, and waits up to {@code maxBlockMs} for them.
      *
-     * @throws IllegalArgumentException when there will never be so many
+     * @throws IllegalArgumentException when the size exceeds the total memory
      * @throws ApiException if the memory does not become free before the timeout
      * @throws IllegalStateException when the producer is closed meanwhile
      */
@@ -80,7 +80,7 @@ final class BufferMemory {
             }
         } finally {
             waiting.remove(ticket);
-            // There may be enough for the next one in the row as well.
+            // The remaining memory may be enough for the next waiting thread.
             notifyAll();
         }
     }
@@ -92,7 +92,7 @@ final class BufferMemory {
     }
 
     /**
-     * Gives back what a batch held.
+     * Releases the memory of a batch.
      *
      * @param reusable whether the buffer is no longer read
      */
@@ -114,7 +114,7 @@ final class BufferMemory {
         }
     }
 
-    /** Those who wait give up. */
+    /** Makes all waiting threads fail. */
     synchronized void close() {
         closed = true;
         notifyAll();
@@ -133,7 +133,7 @@ final class BufferMemory {
         return waiting.size();
     }
 
-    /** What is kept for later use. */
+    /** The size of the cached arrays in bytes. */
     synchronized long freeBytes() {
         return (long) free.size() * usualBytes;
     }

@@ -1,6 +1,6 @@
 package io.barnabas.clients.producer;
 
-/** Learns what became of a record. Runs on the producer's thread: it must be quick. */
+/** Receives the outcome of a record. It runs on the producer's thread, so it must be quick. */
 @FunctionalInterface
 public interface Callback {
     /**

@@ -18,14 +18,14 @@ final class CompressionRatio {
         return compressing ? seen * MARGIN : 1.0;
     }
 
-    /** Believes a worse ratio at once, a better one little by little. Only the producer's own thread observes. */
+    /** Adopts a worse ratio at once, and a better one gradually. Only the producer's thread calls it. */
     void observe(double ratio) {
         if (compressing) {
             seen = Math.max(Math.min(1.0, ratio), seen - FASTEST_DECREASE);
         }
     }
 
-    /** A batch was too large: starts from the safe side again. */
+    /** Resets the estimate to no compression, because a batch was too large. */
     void reset() {
         seen = 1.0;
     }

@@ -28,7 +28,7 @@ final class Interceptors<K, V> {
         return current;
     }
 
-    /** The callback, with the interceptors before it. */
+    /** Returns a callback that calls the interceptors first. */
     Callback before(Callback callback) {
         if (interceptors.isEmpty()) {
             return callback;

@@ -9,24 +9,22 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class NodeAvailability {
     private final long timeoutMs;
-    /** By broker id: since when something waits that the broker does not take, in ms. */
+    /** By broker id: the time in ms since which the broker has not accepted a batch that is due. */
     private final Map<Integer, Long> stalledSince = new ConcurrentHashMap<>();
 
-    /**
-     * @param timeoutMs {@code partitioner.availability.timeout.ms}; 0 for never minding
-     */
+    /** @param timeoutMs {@code partitioner.availability.timeout.ms}; 0 disables the tracking */
     NodeAvailability(long timeoutMs) {
         this.timeoutMs = timeoutMs;
     }
 
-    /** Something is due for the broker, and it takes nothing now. */
+    /** Records that a batch is due, but the broker cannot accept it now. */
     void onStalled(int nodeId, long nowMs) {
         if (timeoutMs > 0) {
             stalledSince.putIfAbsent(nodeId, nowMs);
         }
     }
 
-    /** The broker was sent something. */
+    /** Records that a batch was sent to the broker. */
     void onDrained(int nodeId) {
         if (timeoutMs > 0) {
             stalledSince.remove(nodeId);

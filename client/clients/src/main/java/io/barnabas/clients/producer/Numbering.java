@@ -5,8 +5,8 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.Sequences;
 
 /**
- * The sequence numbers of a partition's records (KIP-98), and when a batch may go so that the broker's check of them
- * lets nothing in twice or out of order:
+ * Assigns the sequence numbers of a partition's records (KIP-98) and decides when a batch may be sent. These rules ensure that
+ * the broker writes no record twice or out of order:
  *
  * <ul>
  *   <li>Batches are sent one at a time until the broker has accepted a batch with the current identity. The same is
@@ -30,10 +30,10 @@ final class Numbering {
     private boolean restart;
 
     /**
-     * Whether the oldest waiting batch may go.
+     * Whether the oldest waiting batch may be sent.
      *
-     * @param inFlight batches of the partition on their way
-     * @param withoutOutcome batches that have a number and no outcome, on their way or waiting
+     * @param inFlight the number of the partition's batches in flight
+     * @param withoutOutcome the number of batches with a sequence number and no outcome, in flight or waiting
      */
     boolean mayGo(ProducerBatch head, int inFlight, int withoutOutcome) {
         if (restart) {
@@ -46,9 +46,9 @@ final class Numbering {
     }
 
     /**
-     * Numbers a batch that goes for the first time.
+     * Numbers a batch that is sent for the first time.
      *
-     * @param withoutOutcome as above; while there are any, they and those after them keep the identity they have
+     * @param withoutOutcome see {@link #mayGo}; while there are such batches, new ones keep their producer identity
      */
     void number(ProducerBatch batch, ProducerIdentity identity, int withoutOutcome) {
         if (withoutOutcome == 0 && (producerId != identity.id() || producerEpoch != identity.epoch())) {

@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 /**
  * A record that is being added to a batch.
  *
- * @param partition where to; -1 for wherever it costs least
+ * @param partition the target partition; -1 to let the producer choose
  * @param timestamp ms since the epoch
  * @param key null for none
  * @param value null for none
  * @param callback null for none
- * @param sizeUpperBound what it takes in a batch of its own, at most, in bytes
+ * @param sizeUpperBound its largest possible size in a batch of its own, in bytes
  */
 record Outgoing(
         String topic,
@@ -24,13 +24,13 @@ record Outgoing(
         Header[] headers,
         Callback callback,
         int sizeUpperBound) {
-    /** What a batch takes before its first record. */
+    /** The size of a batch without records. */
     static final int EMPTY_BATCH_BYTES = RecordBatch.RECORD_BATCH_OVERHEAD;
 
-    /** Attributes, timestamp and offset of a record, and its length, each as long as it can be. */
+    /** The largest possible size of a record's length, attributes, timestamp and offset. */
     private static final int MAX_RECORD_OVERHEAD = 21;
 
-    /** What a record takes in a batch of its own, at most, in bytes. */
+    /** The largest possible size of a record in a batch of its own, in bytes. */
     static int sizeUpperBound(byte[] key, byte[] value, Header[] headers) {
         long bytes = EMPTY_BATCH_BYTES + MAX_RECORD_OVERHEAD + sizeOf(key) + sizeOf(value);
         bytes += Varints.sizeOf(headers.length);
@@ -44,12 +44,12 @@ record Outgoing(
         return field == null ? 1 : Varints.sizeOf(field.length) + (long) field.length;
     }
 
-    /** What it adds to a batch, at most. */
+    /** The most bytes that the record adds to a batch. */
     int recordSizeUpperBound() {
         return sizeUpperBound - EMPTY_BATCH_BYTES;
     }
 
-    /** Whether any partition will do. */
+    /** Whether the producer may choose any partition. */
     boolean goesAnywhere() {
         return partition < 0;
     }

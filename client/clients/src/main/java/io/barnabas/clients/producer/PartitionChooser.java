@@ -7,8 +7,8 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Chooses the next partition for records that go anywhere (KIP-794): by chance among those with a leader that takes
- * requests, and, when it adapts, the less likely the more batches wait there already.
+ * Chooses the next partition for records without a fixed one (KIP-794). It picks at random among the partitions with an available
+ * leader. In adaptive mode, a partition with more waiting batches is less likely.
  */
 final class PartitionChooser {
     private final boolean adaptive;
@@ -18,7 +18,7 @@ final class PartitionChooser {
     /**
      * @param adaptive whether the lengths of queues count
      * @param available whether a broker, by its id, takes requests
-     * @param chance a number from 0 to below its argument
+     * @param chance returns a random number from 0 to (argument - 1)
      */
     PartitionChooser(boolean adaptive, IntPredicate available, IntUnaryOperator chance) {
         this.adaptive = adaptive;
@@ -46,7 +46,7 @@ final class PartitionChooser {
         return candidates[adaptive ? weighted(candidates, count, queueLength) : chance.applyAsInt(count)];
     }
 
-    /** The place of a candidate; the longest queue weighs 1, every batch less one more. */
+    /** Draws the index of a candidate. The longest queue has weight 1, and each batch less adds 1 to the weight. */
     private int weighted(int[] candidates, int count, IntUnaryOperator queueLength) {
         int[] lengths = new int[count];
         int longest = 0;

@@ -17,11 +17,11 @@ final class PartitionQueue {
     private final TopicPartition partition;
     private final TopicQueues topic;
     private final BatchOrder order;
-    /** Null when records bear no numbers. */
+    /** Null if the records have no sequence numbers. */
     private final Numbering numbering;
 
     private final Deque<ProducerBatch> waiting = new ArrayDeque<>();
-    /** Sent at least once and without an outcome, in the order first sent; some of them wait to be sent again. */
+    /** Batches that were sent and have no outcome, in the order of their first send. Some of them wait for a retry. */
     private final List<ProducerBatch> withoutOutcome = new ArrayList<>();
 
     private int inFlight;
@@ -47,7 +47,7 @@ final class PartitionQueue {
         return topic;
     }
 
-    /** How many batches wait; a glance that needs no lock. */
+    /** The number of waiting batches. Needs no lock. */
     int length() {
         return length;
     }
@@ -67,7 +67,7 @@ final class PartitionQueue {
         length = waiting.size();
     }
 
-    /** Whether the oldest waiting batch may go without a risk for the order. */
+    /** Whether the oldest waiting batch can be sent without risking the order. */
     boolean mayDrain() {
         return switch (order) {
             case NUMBERED -> numbering.mayGo(waiting.peekFirst(), inFlight, withoutOutcome.size());
@@ -140,7 +140,7 @@ final class PartitionQueue {
         }
     }
 
-    /** The batch is given up: numbers after its own can no longer follow without a gap. */
+    /** Removes a failed batch. If it had sequence numbers, they leave a gap, so the numbering must restart. */
     void onGivenUp(ProducerBatch batch) {
         withoutOutcome.remove(batch);
         waiting.remove(batch);
@@ -150,12 +150,12 @@ final class PartitionQueue {
         }
     }
 
-    /** Whether none before the batch is without an outcome. */
+    /** Whether all earlier batches have an outcome. */
     boolean isOldest(ProducerBatch batch) {
         return !withoutOutcome.isEmpty() && withoutOutcome.get(0) == batch;
     }
 
-    /** Takes out the waiting batches that no broker can have, oldest first. */
+    /** Removes and returns the waiting batches that no broker can have written, oldest first. */
     List<ProducerBatch> withdrawUnseen() {
         List<ProducerBatch> unseen = new ArrayList<>();
         for (ProducerBatch batch : waiting) {
@@ -167,7 +167,10 @@ final class PartitionQueue {
         return unseen;
     }
 
-    /** The broker misses a number before the batch's. When none of ours is, it has forgotten this producer. */
+    /**
+     * Handles a gap that the broker reports before this batch. If no earlier batch is outstanding, the broker has lost the
+     * producer's state, and the numbering must restart.
+     */
     void onMissingNumber(ProducerBatch batch) {
         batch.provedUnwritten();
         if (isOldest(batch)) {

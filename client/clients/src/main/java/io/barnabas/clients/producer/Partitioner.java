@@ -2,7 +2,7 @@ package io.barnabas.clients.producer;
 
 import io.barnabas.clients.ClusterMetadata;
 
-/** Chooses partitions by a rule of one's own. Called from every thread that sends; it must be safe for them. */
+/** Chooses partitions by a custom rule. Every sending thread calls it, so it must be thread-safe. */
 @FunctionalInterface
 public interface Partitioner extends AutoCloseable {
     /**
@@ -16,7 +16,7 @@ public interface Partitioner extends AutoCloseable {
      */
     int partition(String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, ClusterMetadata cluster);
 
-    /** The producer is closed and asks no more. */
+    /** Called when the producer is closed. */
     @Override
     default void close() {}
 }

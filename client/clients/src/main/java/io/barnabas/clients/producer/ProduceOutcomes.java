@@ -116,7 +116,7 @@ final class ProduceOutcomes {
         if (error == Errors.NONE) {
             complete(batch, result.baseOffset(), result.logAppendTimeMs());
         } else if (error == Errors.DUPLICATE_SEQUENCE_NUMBER) {
-            // An earlier attempt got through, its answer did not.
+            // An earlier attempt was written, but its response was lost.
             complete(batch, -1, -1);
         } else if (error == Errors.MESSAGE_TOO_LARGE && batch.recordCount() > 1 && !batch.isDone()) {
             log.warn(
@@ -133,7 +133,7 @@ final class ProduceOutcomes {
         }
     }
 
-    /** The broker names the records it refuses; the others failed for being in the same batch (KIP-467). */
+    /** The broker names the records that it refuses. The others fail because they are in the same batch (KIP-467). */
     private static IntFunction<RuntimeException> byRecord(Errors error, PartitionProduceResponse result) {
         Map<Integer, RuntimeException> failures = new HashMap<>();
         for (BatchIndexAndErrorMessage each : result.recordErrors()) {
@@ -230,7 +230,7 @@ final class ProduceOutcomes {
         accumulator.settled(batch);
     }
 
-    /** Its time is over. */
+    /** Fails a batch whose delivery time-out has expired. */
     void expire(ProducerBatch batch, long nowMs) {
         fail(
                 batch,

@@ -83,8 +83,8 @@ public final class Producer<K, V> implements AutoCloseable {
     /**
      * Starts a producer that chooses partitions by its own rule.
      *
-     * @param partitioner null for the one that {@code partitioner.class} names, or else Kafka's rule: by the key's
-     *     hash, and wherever it costs least without a key
+     * @param partitioner null for the one that {@code partitioner.class} names, or else Kafka's rule: the hash of the key, or a
+     *     sticky partition for records without a key
      */
     public Producer(
             Map<String, String> settings,
@@ -95,7 +95,7 @@ public final class Producer<K, V> implements AutoCloseable {
     }
 
     /**
-     * Starts a producer whose records and outcomes others see as well.
+     * Starts a producer with interceptors.
      *
      * @param interceptors in the order in which they see a record
      */
@@ -290,24 +290,24 @@ public final class Producer<K, V> implements AutoCloseable {
     }
 
     /**
-     * Makes the producer the only one of its {@code transactional.id}: earlier ones are fenced, a transaction one of them
-     * left open is aborted, one that was being committed is finished. Once, before everything else. Waits up to {@code
-     * max.block.ms}, as the other methods of transactions do.
+     * Fences earlier producers with the same {@code transactional.id}. A transaction that they left open is aborted, and one that
+     * was being committed is completed. Call it once, before all other methods. Like the other transactional methods, it waits up
+     * to {@code max.block.ms}.
      */
     public void initTransactions() {
         await(manager()::beginInit);
     }
 
-    /** Begins a transaction. Nothing is waited for: brokers learn of it with its first record. */
+    /** Begins a transaction without blocking. The brokers learn of it with its first record. */
     public void beginTransaction() {
         manager().beginTransaction();
     }
 
     /**
-     * Makes what a consumer has read part of the transaction: the offsets are committed with it or not at all.
+     * Adds a consumer's offsets to the transaction. They are committed only if the transaction is.
      *
      * @param offsets by partition the next offset to read
-     * @param groupMetadata of the consumer, so that a member that is none any more cannot commit (KIP-447)
+     * @param groupMetadata of the consumer, so that the coordinator can fence a former member (KIP-447)
      */
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
@@ -324,12 +324,12 @@ public final class Producer<K, V> implements AutoCloseable {
         }
     }
 
-    /** Sends what was handed over, waits for it to be written, and makes all of it visible at once. */
+    /** Flushes all records and commits the transaction, which makes them visible together. */
     public void commitTransaction() {
         await(manager()::beginCommit);
     }
 
-    /** Gives up what the transaction has written; records that were not sent yet fail. */
+    /** Aborts the transaction. Records that were not sent yet fail. */
     public void abortTransaction() {
         await(manager()::beginAbort);
     }
@@ -372,13 +372,13 @@ public final class Producer<K, V> implements AutoCloseable {
         flushed.join();
     }
 
-    /** Sends everything that was handed over so far, however long that takes, and ends. */
+    /** Sends all accepted records without a time limit, and closes the producer. */
     @Override
     public void close() {
         close(Long.MAX_VALUE);
     }
 
-    /** Ends; what could not be sent in the time given fails. */
+    /** Closes the producer. Records that cannot be sent within the time-out fail. */
     public void close(Duration timeout) {
         if (timeout.isNegative()) {
             throw new IllegalArgumentException("The timeout cannot be negative.");
@@ -387,7 +387,7 @@ public final class Producer<K, V> implements AutoCloseable {
     }
 
     /**
-     * Ends; what could not be sent in the time given fails. From a callback nothing is waited for.
+     * Closes the producer. Records that cannot be sent within the time-out fail. In a callback, it does not wait.
      *
      * @param timeoutMs 0 for at once
      */

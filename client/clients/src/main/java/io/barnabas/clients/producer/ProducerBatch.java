@@ -22,7 +22,7 @@ final class ProducerBatch {
     private final PartitionQueue queue;
     private final Compression compression;
     private final int capacity;
-    /** What it holds of the buffer memory; null when another batch has it. */
+    /** Its share of the buffer memory; null if another batch holds it. */
     private final BufferMemory.Lease lease;
 
     private final long createdMs;
@@ -43,7 +43,7 @@ final class ProducerBatch {
 
     /**
      * @param capacity bytes after which it takes no more records
-     * @param lease where its bytes go and what it holds of the buffer memory
+     * @param lease its buffer and its share of the buffer memory
      */
     ProducerBatch(
             PartitionQueue queue, Compression compression, int capacity, BufferMemory.Lease lease, long createdMs) {
@@ -72,7 +72,7 @@ final class ProducerBatch {
         return this;
     }
 
-    /** Adds a record if there is room, else returns null. The first one always has. */
+    /** Adds a record, or returns null if there is no room. The first record always fits. */
     SendFuture tryAppend(Outgoing record, double ratio) {
         if (closed || !builder.isEmpty() && !hasRoom(record.recordSizeUpperBound(), ratio)) {
             return null;
@@ -140,17 +140,17 @@ final class ProducerBatch {
         return records;
     }
 
-    /** How many bytes it has, or nearly so while it is not built. */
+    /** Its size in bytes. This is an estimate until the batch is built. */
     int sizeInBytes() {
         return records == null ? builder.writtenSizeInBytes() : records.sizeInBytes();
     }
 
-    /** How much smaller compression has made it: 1 for not at all. */
+    /** The compressed size divided by the uncompressed size; 1 without compression. */
     double compressionRatio() {
         return (double) records().sizeInBytes() / builder.uncompressedSizeInBytes();
     }
 
-    /** The same records in batches of at most so many bytes where possible, in order and with the same numbers. */
+    /** Splits the batch into batches of at most {@code maxBytes} where possible. Order and sequence numbers stay the same. */
     Deque<ProducerBatch> split(int maxBytes) {
         Deque<ProducerBatch> parts = new ArrayDeque<>();
         ProducerBatch part = null;
@@ -175,7 +175,7 @@ final class ProducerBatch {
             }
             index++;
         }
-        // A part takes no more records: its numbers are followed by those of the next.
+        // A part accepts no more records, because the next part continues its sequence numbers.
         parts.forEach(ProducerBatch::close);
         futures.clear();
         done = true;
@@ -200,7 +200,7 @@ final class ProducerBatch {
      *
      * @param baseOffset of the first record, or -1
      * @param appendTime the broker's time stamp, or -1 for the records' own
-     * @param bug takes what a callback throws
+     * @param bug receives exceptions from callbacks
      */
     void complete(long baseOffset, long appendTime, Consumer<RuntimeException> bug) {
         settle(
@@ -213,7 +213,7 @@ final class ProducerBatch {
      * Fails all callbacks and futures: the records were not written, or may not have been.
      *
      * @param failures by the record's place in the batch
-     * @param bug takes what a callback throws
+     * @param bug receives exceptions from callbacks
      */
     void fail(IntFunction<RuntimeException> failures, Consumer<RuntimeException> bug) {
         settle(bug, (future, index) -> future.failed(queue.partition(), failures.apply(index)));

@@ -129,7 +129,7 @@ public final class ProducerConfig {
         return int32("compression." + codec + ".level", defaultValue, "How hard " + codec + " works.");
     }
 
-    /** The codec's own choice, or one of its levels. */
+    /** Accepts the codec's default (-1) or one of its levels. */
     private record GzipLevel() implements Validator {
         @Override
         public void ensureValid(String name, Object value) {
@@ -146,7 +146,10 @@ public final class ProducerConfig {
         }
     }
 
-    /** On unless switched off, or in conflict with another setting that was made on purpose. */
+    /**
+     * Idempotence is on unless it is disabled or conflicts with another setting. A conflict is an error if the user has enabled
+     * it explicitly.
+     */
     private boolean idempotence(Map<String, String> settings) {
         boolean asked = settings.containsKey(ENABLE_IDEMPOTENCE);
         if (!(Boolean) values.get(ENABLE_IDEMPOTENCE)) {

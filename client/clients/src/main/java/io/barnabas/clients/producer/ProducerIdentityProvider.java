@@ -6,10 +6,10 @@ import io.barnabas.common.protocol.ApiException;
 /** Obtains and keeps the producer id and epoch. On the producer's thread. */
 interface ProducerIdentityProvider {
     /**
-     * Does what is due.
+     * Sends the requests that are due.
      *
      * @param nothingInFlight whether every produce request has its answer
-     * @return how long nothing more is due, in ms
+     * @return the ms until more work is due
      */
     long work(boolean nothingInFlight);
 
@@ -19,7 +19,7 @@ interface ProducerIdentityProvider {
     /** Null when there is none. */
     ProducerIdentity identity();
 
-    /** Why there will be no identity; null while there is hope. */
+    /** The failure that prevents getting an identity; null while one is still possible. */
     ApiException refusal();
 
     /** How long to wait for an identity before asking again, in ms. */
@@ -31,9 +31,9 @@ interface ProducerIdentityProvider {
     /** The producer cannot continue. */
     void onFatal(ApiException failure);
 
-    /** The producer is being closed: begins to end what is still open. Returns whether there is something to end. */
+    /** Starts to abort an open transaction, because the producer is closing. Returns whether a transaction is still open. */
     boolean endWhatIsOpen();
 
-    /** Nothing more will be done. */
+    /** Called when the producer's thread stops. */
     void close();
 }

@@ -12,7 +12,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 
-/** Gets the producer its identity, which any broker can give to one without transactions. */
+/** Gets the identity of a producer without transactions. Any broker can provide it. */
 final class ProducerIds implements ProducerIdentityProvider {
     private final NetworkClient client;
     private final int requestTimeoutMs;

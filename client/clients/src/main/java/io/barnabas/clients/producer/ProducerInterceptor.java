@@ -1,13 +1,13 @@
 package io.barnabas.clients.producer;
 
 /**
- * Sees every record before it is sent and every outcome (KIP-42). What it throws is logged and does no harm.
+ * Sees every record before it is sent and every outcome (KIP-42). Its exceptions are logged and otherwise ignored.
  *
  * @param <K> keys
  * @param <V> values
  */
 public interface ProducerInterceptor<K, V> extends AutoCloseable {
-    /** The record to send in its place, or the same. On the thread that sends, before key and value become bytes. */
+    /** Returns the record to send, which may be the same one. It runs on the sending thread, before serialization. */
     ProducerRecord<K, V> onSend(ProducerRecord<K, V> record);
 
     /**

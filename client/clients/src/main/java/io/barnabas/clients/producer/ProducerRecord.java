@@ -7,8 +7,8 @@ import java.util.Objects;
 /**
  * A record to write.
  *
- * @param topic where to
- * @param partition null to let key or chance decide
+ * @param topic the target topic
+ * @param partition null to let the producer choose
  * @param timestamp ms since the epoch; null for now
  * @param key null for none
  * @param value null deletes the key on a compacted topic

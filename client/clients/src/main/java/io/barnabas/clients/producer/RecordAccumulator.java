@@ -19,13 +19,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Gathers records into batches until they are worth sending, in bounded memory. */
+/** Collects records in batches until they are ready to send. Its memory is limited. */
 final class RecordAccumulator {
     /**
      * The nodes that have batches ready to send.
      *
      * @param nodes the leaders of partitions with a batch that is due
-     * @param nextCheckMs how long until another batch may be due, or one's time be over, in ms
+     * @param nextCheckMs the ms until another batch may become due or expire
      * @param unknownLeaders topics with due batches whose partition has no known leader
      */
     record Ready(Set<Node> nodes, long nextCheckMs, Set<String> unknownLeaders) {}
@@ -52,7 +52,7 @@ final class RecordAccumulator {
 
     /**
      * @param clockMs monotonic milliseconds
-     * @param wakeup called when there is something new for the thread that sends, or to wait for
+     * @param wakeup called when the producer's thread has a new batch to send or to wait for
      * @param transactions decides which records may be taken and sent; null for all
      */
     RecordAccumulator(
@@ -76,7 +76,7 @@ final class RecordAccumulator {
     /**
      * Adds a record; blocks up to {@code maxBlockMs} while the memory is used up.
      *
-     * @throws IllegalStateException when the producer is closed, or not in a transaction though it has them
+     * @throws IllegalStateException when the producer is closed, or is transactional and not in a transaction
      */
     SendFuture append(ClusterMetadata cluster, Outgoing record, long maxBlockMs) throws InterruptedException {
         TopicQueues topic = topic(record.topic());
@@ -97,7 +97,7 @@ final class RecordAccumulator {
                     }
                     future = tryAppend(queue, record);
                     if (future == null && record.goesAnywhere() && moveOn(queue, cluster)) {
-                        // The full batch left behind can go.
+                        // The previous batch is full and can be sent.
                         due = true;
                         continue;
                     }
@@ -134,7 +134,7 @@ final class RecordAccumulator {
         return full;
     }
 
-    /** Whether records were sent to the topic lately, or are about to be for the first time. */
+    /** Whether the topic was used recently, or is about to be used for the first time. */
     boolean isUsed(String topic, long maxIdleMs) {
         TopicQueues known = topics.get(topic);
         return known == null || clockMs.getAsLong() - known.lastUseMs() < maxIdleMs;
@@ -187,7 +187,7 @@ final class RecordAccumulator {
         }
     }
 
-    /** Which nodes can be sent something. */
+    /** Finds the nodes that have batches ready to send. */
     Ready ready(ClusterMetadata cluster, long nowMs) {
         Set<Node> nodes = new HashSet<>();
         Set<String> unknown = new HashSet<>();
@@ -214,7 +214,7 @@ final class RecordAccumulator {
         return new Ready(nodes, nextCheckMs, unknown);
     }
 
-    /** Queues in which something waits. */
+    /** The queues with waiting batches. */
     private List<PartitionQueue> waitingQueues() {
         List<PartitionQueue> waiting = new ArrayList<>();
         for (TopicQueues topic : topics.values()) {
@@ -235,9 +235,7 @@ final class RecordAccumulator {
         return full || hurry ? 0 : Math.max(0, head.createdMs() + lingerMs - nowMs);
     }
 
-    /**
-     * Takes a batch of each partition that the node leads, as many as fit into a request; the next time others first.
-     */
+    /** Takes one batch from each partition that the node leads, as many as fit into a request. The starting partition rotates. */
     List<ProducerBatch> drain(ClusterMetadata cluster, Node node, int maxBytes, ProducerIdentity identity, long nowMs) {
         List<ProducerBatch> drained = new ArrayList<>();
         List<PartitionQueue> waiting = waitingQueues();
@@ -271,7 +269,7 @@ final class RecordAccumulator {
         return queue.mayDrain() && (transactions == null || transactions.isSendAllowed(queue.partition()));
     }
 
-    /** Batches of these partitions that no broker can have; they are taken out. */
+    /** Removes and returns the batches of these partitions that no broker can have written. */
     List<ProducerBatch> withdrawUnseen(Predicate<TopicPartition> partitions) {
         List<ProducerBatch> unseen = new ArrayList<>();
         for (PartitionQueue queue : waitingQueues()) {
@@ -284,7 +282,7 @@ final class RecordAccumulator {
         return unseen;
     }
 
-    /** Batches that have waited too long to be of use; they are taken out. */
+    /** Removes and returns the waiting batches whose delivery time-out has expired. */
     List<ProducerBatch> expired(long nowMs) {
         List<ProducerBatch> expired = new ArrayList<>();
         for (PartitionQueue queue : waitingQueues()) {
@@ -298,7 +296,7 @@ final class RecordAccumulator {
         return expired;
     }
 
-    /** How long until the batch's time is over, in ms; 0 when it is. */
+    /** The ms until the batch expires; 0 if it has expired. */
     long timeToExpiryMs(ProducerBatch batch, long nowMs) {
         return Math.max(0, batch.createdMs() + deliveryTimeoutMs - nowMs);
     }
@@ -307,7 +305,7 @@ final class RecordAccumulator {
         return nowMs - batch.createdMs() >= deliveryTimeoutMs;
     }
 
-    /** Every partition something was ever sent to. */
+    /** The queues of all partitions that were ever used. */
     List<PartitionQueue> queues() {
         List<PartitionQueue> queues = new ArrayList<>();
         for (TopicQueues topic : topics.values()) {
@@ -324,7 +322,8 @@ final class RecordAccumulator {
     void split(ProducerBatch batch) {
         PartitionQueue queue = batch.queue();
         queue.topic().ratio().reset();
-        // Halves at most, or a topic whose limit is below the batch size would get the same batch again and again.
+        // Parts have at most half the size.
+        // Otherwise a topic with a limit below the batch size would get the same batch again and again.
         Deque<ProducerBatch> parts =
                 batch.split(Math.min(batchSize, batch.records().sizeInBytes() / 2));
         synchronized (queue) {
@@ -334,7 +333,7 @@ final class RecordAccumulator {
         settled(batch);
     }
 
-    /** Frees what the batch held. */
+    /** Releases the memory of a completed batch. */
     void settled(ProducerBatch batch) {
         if (incomplete.remove(batch) && batch.lease() != null) {
             memory.release(batch.lease(), !batch.isInFlight());
@@ -349,7 +348,7 @@ final class RecordAccumulator {
         return incomplete;
     }
 
-    /** Everything appended so far goes out without lingering; the result completes when it is settled. */
+    /** Sends all batches without lingering. The future completes when all records appended so far have an outcome. */
     CompletableFuture<Void> flush() {
         flushes.incrementAndGet();
         List<CompletableFuture<Void>> pending = new ArrayList<>();

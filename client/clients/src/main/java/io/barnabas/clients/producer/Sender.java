@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The producer's one thread: brings batches to the leaders of their partitions. */
+/** The producer's thread. It sends batches to the leaders of their partitions. */
 final class Sender implements Runnable {
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.Sender";
     private static final long MAX_POLL_MS = 60_000;
@@ -38,9 +38,7 @@ final class Sender implements Runnable {
     private volatile boolean closing;
     private volatile boolean aborting;
 
-    /**
-     * @param ids null when records bear no numbers
-     */
+    /** @param ids null if the records have no sequence numbers */
     Sender(
             ProducerConfig config,
             NetworkClient client,
@@ -60,7 +58,7 @@ final class Sender implements Runnable {
         this.log = log;
     }
 
-    /** Sends what is left, then ends; at once when {@code abort}. */
+    /** Stops the thread after it has sent the remaining batches, or at once if {@code abort} is set. */
     void close(boolean abort) {
         aborting |= abort;
         closing = true;
@@ -128,7 +126,7 @@ final class Sender implements Runnable {
         expired.forEach(batch -> outcomes.expire(batch, nowMs));
     }
 
-    /** Sends what is due. Returns how long nothing more can be due, in ms. */
+    /** Sends the batches that are due. Returns the ms until more can be due. */
     private long sendReady(long nowMs) {
         RecordAccumulator.Ready ready = accumulator.ready(metadata.cluster(), nowMs);
         if (!ready.unknownLeaders().isEmpty()) {
@@ -164,7 +162,7 @@ final class Sender implements Runnable {
         return sent ? 0 : waitMs;
     }
 
-    /** Fails the batches that no broker can have, for nodes that refuse the login. Returns whether there are any. */
+    /** Fails the certainly unwritten batches of nodes that refuse the login. Returns whether there were any. */
     private boolean failRefused(Set<Node> nodes) {
         boolean failed = false;
         for (Node node : nodes) {

@@ -14,10 +14,10 @@ final class StickyPartition {
     private final PartitionChooser chooser;
     private final IntUnaryOperator queueLength;
     private final AtomicInteger current = new AtomicInteger(-1);
-    /** The last queue that was checked and has the partition. */
+    /** The last metadata that was checked and contains the current partition. */
     private volatile ClusterMetadata seen;
 
-    /** Since it was chosen. Guarded by the queue of the current partition. */
+    /** Bytes appended since the partition was chosen. Guarded by the queue of the current partition. */
     private long bytes;
 
     StickyPartition(String topic, int stickyBytes, PartitionChooser chooser, IntUnaryOperator queueLength) {
@@ -27,7 +27,7 @@ final class StickyPartition {
         this.queueLength = queueLength;
     }
 
-    /** The partition at present. */
+    /** Returns the current partition. */
     int current(ClusterMetadata cluster) {
         int partition = current.get();
         if (partition >= 0 && (cluster == seen || partition < cluster.partitionCount(topic))) {
@@ -38,12 +38,12 @@ final class StickyPartition {
         return current.get();
     }
 
-    /** Whether it is still the partition at present; holds for as long as the caller has that partition's lock. */
+    /** Whether this is still the current partition. The result is valid while the caller holds that partition's lock. */
     boolean isCurrent(int partition) {
         return current.get() == partition;
     }
 
-    /** There is no room at the present partition's batch: goes to another one, unless this one has had too little. */
+    /** Switches to another partition when a new batch is needed, unless the current one has received too few bytes. */
     boolean maybeMoveOn(boolean batchFull, ClusterMetadata cluster) {
         if (bytes < (batchFull ? stickyBytes / 2 : stickyBytes)) {
             return false;
@@ -61,7 +61,7 @@ final class StickyPartition {
     }
 
     private void moveOn(ClusterMetadata cluster) {
-        // Before the partition changes: from then on another lock guards it.
+        // Reset this before the partition changes, because another lock guards it afterwards.
         bytes = 0;
         current.set(chooser.next(topic, cluster, queueLength));
     }

@@ -24,7 +24,7 @@ final class TopicQueues {
         return partition < queues.length && queues[partition] != null ? queues[partition].length() : 0;
     }
 
-    /** The queue of a partition, which is one that exists: memory follows its number. */
+    /** Returns the queue of a partition. The partition must exist, because the array grows to its number. */
     PartitionQueue queue(int partition) {
         PartitionQueue[] queues = byPartition;
         return partition < queues.length && queues[partition] != null ? queues[partition] : add(partition);
@@ -40,7 +40,7 @@ final class TopicQueues {
         return more[partition];
     }
 
-    /** By partition; null where nothing was ever sent. Not to be changed. */
+    /** The queues by partition; null for a partition that was never used. The caller must not change the array. */
     PartitionQueue[] queues() {
         return byPartition;
     }

@@ -7,7 +7,7 @@ import io.barnabas.clients.producer.transaction.TransactionManager;
 import io.barnabas.common.protocol.ApiException;
 import java.util.List;
 
-/** Keeps the identity of a transactional producer, and does the parts of its transactions between produce requests. */
+/** Keeps the identity of a transactional producer, and drives its transactions between produce requests. */
 final class Transactions implements ProducerIdentityProvider {
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.Sender";
 
@@ -38,14 +38,14 @@ final class Transactions implements ProducerIdentityProvider {
         }
         RuntimeException spoilt = manager.whyGiveUpRecords();
         if (spoilt != null && accumulator.hasIncomplete()) {
-            // Batches that a broker may have are sent until their outcome is known, because they must not be written
-            // after the transaction's end.
+            // Batches that a broker may have are retried until their outcome is known.
+            // They must not be written after the end of the transaction.
             accumulator.withdrawUnseen(partition -> true).forEach(batch -> outcomes.fail(batch, spoilt));
         }
         return driver.drive(manager.isCompleting() && nothingInFlight && isQuiet());
     }
 
-    /** Whether every record has its outcome; also those that a thread was handing over when the end began. */
+    /** Whether every record has an outcome, including records that were being appended when the commit or abort began. */
     private boolean isQuiet() {
         if (accumulator.hasIncomplete()) {
             return false;

@@ -1,5 +1,5 @@
 /**
- * The producer: records are gathered into a batch per partition and sent by one thread, in order, again if need be, and
- * with sequence numbers so that none is written twice. Never enters: what only a command-line tool needs.
+ * The producer. It collects records in batches per partition. One thread sends the batches in order and retries them if
+ * necessary. Sequence numbers prevent duplicates. Code that only a command-line tool needs does not belong here.
  */
 package io.barnabas.clients.producer;

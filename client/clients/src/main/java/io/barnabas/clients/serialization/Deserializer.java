@@ -1,16 +1,16 @@
 package io.barnabas.clients.serialization;
 
 /**
- * Makes keys or values of bytes.
+ * Converts bytes to keys or values.
  *
  * @param <T> what is read
  */
 @FunctionalInterface
 public interface Deserializer<T> {
     /**
-     * What the bytes stand for; null for null.
+     * Returns the object that the bytes encode, or null for null.
      *
-     * @throws SerializationException when they stand for nothing of this kind
+     * @throws SerializationException when the bytes do not have the expected format
      */
     T deserialize(String topic, byte[] data);
 }

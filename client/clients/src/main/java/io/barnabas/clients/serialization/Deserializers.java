@@ -12,7 +12,7 @@ public final class Deserializers {
 
     private Deserializers() {}
 
-    /** As they are. */
+    /** Returns the bytes unchanged. */
     public static Deserializer<byte[]> byteArray() {
         return (topic, data) -> data;
     }
@@ -60,7 +60,7 @@ public final class Deserializers {
         };
     }
 
-    /** Nothing but null. */
+    /** Accepts only null. */
     public static Deserializer<Void> voids() {
         return (topic, data) -> {
             if (data != null) {

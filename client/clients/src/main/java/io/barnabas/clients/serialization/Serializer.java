@@ -1,7 +1,7 @@
 package io.barnabas.clients.serialization;
 
 /**
- * Makes bytes of keys or values.
+ * Converts keys or values to bytes.
  *
  * @param <T> what is written
  */

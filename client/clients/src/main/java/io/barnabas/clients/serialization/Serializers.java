@@ -11,7 +11,7 @@ public final class Serializers {
 
     private Serializers() {}
 
-    /** As they are. */
+    /** Returns the bytes unchanged. */
     public static Serializer<byte[]> byteArray() {
         return (topic, data) -> data;
     }
@@ -73,14 +73,14 @@ public final class Serializers {
         return (topic, data) -> data == null ? null : data.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Nothing but null. */
+    /** Always returns null. */
     public static Serializer<Void> voids() {
         return (topic, data) -> null;
     }
 
     /**
-     * The serializer that a configuration names: {@code org.apache.kafka.common.serialization.StringSerializer} and its
-     * like. No class is loaded; serializers of one's own are handed in as objects.
+     * Returns the serializer that a setting names, such as {@code org.apache.kafka.common.serialization.StringSerializer}. No
+     * class is loaded. Custom serializers must be passed as objects.
      *
      * @param key the setting, for the message
      * @throws ConfigException if the name is unknown

@@ -76,7 +76,7 @@ class AdminTest {
 
     @Test
     void shouldAskAnOlderBrokerInTheVersionsItSpeaks() throws Exception {
-        // Given a broker that answers ApiVersions 4 in version 0: 0 to 2 it can
+        // Given a broker that supports ApiVersions 0 to 2, and answers a version 4 request in version 0
         broker.serve(
                 ApiKeys.API_VERSIONS, new VersionRange((short) 0, (short) 2), request -> new ApiVersionsResponseData()
                         .setApiKeys(List.of(

@@ -203,7 +203,7 @@ class GroupCallsTest {
 
     @Test
     void shouldAskAnOlderBrokerAboutOneGroupAfterTheOther() throws Exception {
-        // Given a broker of the time before 3.0: one key a lookup, one group a fetch
+        // Given a broker before 3.0, which accepts one key per lookup and one group per fetch
         broker.serve(ApiKeys.FIND_COORDINATOR, versions(0, 3), this::coordinator);
         broker.serve(ApiKeys.OFFSET_FETCH, versions(0, 5), request -> {
             OffsetFetchRequestData asked = (OffsetFetchRequestData) request;

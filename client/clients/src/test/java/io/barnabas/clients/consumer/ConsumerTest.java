@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 class ConsumerTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
 
-    /** Batches by partition; a fetch gets what lies at or after its offset. */
+    /** Batches by partition. A fetch returns those at or after its offset. */
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
 
     private final Map<TopicPartition, List<AbortedTransaction>> aborted = new HashMap<>();

@@ -64,7 +64,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A member of a group against a coordinator of scripted answers; it gets both partitions of "orders". */
+/** Tests a group member against a coordinator with scripted responses. The member gets both partitions of "orders". */
 @Timeout(30)
 class GroupConsumerTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
@@ -314,7 +314,6 @@ class GroupConsumerTest {
                 .committedOffset();
     }
 
-    /** The records of the first partition from offset 7 on, where the group has committed. */
     /** Returns records from the requested offset on, because an earlier poll may have read some. */
     private static ApiMessage hundredRecords(ApiMessage request) {
         long offset = ((FetchRequestData) request)
@@ -335,7 +334,7 @@ class GroupConsumerTest {
                                 List.of(new PartitionData().setPartitionIndex(0).setRecords(builder.build())))));
     }
 
-    /** A broker that is stopped but not gone: its connection stays, and the group has moved to another meanwhile. */
+    /** The coordinator is frozen. Its connection stays open, but the group has moved to another broker. */
     @Test
     void shouldFindTheGroupAgainAfterASilenceLongerThanItsSession() {
         CountDownLatch silence = new CountDownLatch(1);

@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A broker that refuses, loses answers and drops connections by chance, and keeps to Kafka's rules for
- * sequence numbers: five batches remembered, any number taken first from a producer it does not know. Whatever it does,
- * every record stands in its log once and in order.
+ * Tests the producer against a broker that refuses batches, loses responses and drops connections at random. The broker follows
+ * Kafka's rules for sequence numbers: it remembers five batches, and accepts any first number from an unknown producer. Every
+ * record must be in its log once and in order.
  */
 @Timeout(60)
 class HostileBrokerTest {

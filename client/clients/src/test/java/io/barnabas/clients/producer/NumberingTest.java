@@ -120,7 +120,7 @@ class NumberingTest {
         ProducerBatch second = batch(1);
         queue.drain(FIRST);
         queue.drain(FIRST);
-        // The second's answer is lost, the first's time is over.
+        // The response to the second batch is lost, and the first batch expires.
         queue.onAnswer(second);
         second.leftInDoubt();
         queue.sendAgain(second);

@@ -169,7 +169,7 @@ class ProducerTest {
         assertEquals(numbers(300), log.values());
     }
 
-    /** The old leader is frozen: what it was sent is only sent again when the time for its answer is over. */
+    /** The old leader is frozen. Its batches are retried only after the request time-out. */
     @Test
     void shouldKeepOrderWithoutNumbersWhenTheLeaderMoves() throws IOException {
         CountDownLatch end = new CountDownLatch(1);

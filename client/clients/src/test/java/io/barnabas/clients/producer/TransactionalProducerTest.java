@@ -47,10 +47,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A transactional producer and a broker of scripted answers: what it writes down is what the broker is asked. */
+/** Tests a transactional producer against a broker with scripted responses. The tests check the requests that it receives. */
 @Timeout(30)
 class TransactionalProducerTest {
-    /** What happened, in order: batches as epoch/first number, ends of transactions, identities asked for. */
+    /** The requests in order: batches as epoch/first sequence number, ends of transactions, and requests for a producer id. */
     private final List<String> events = Collections.synchronizedList(new ArrayList<>());
 
     private final Deque<Errors> produceErrors = new ConcurrentLinkedDeque<>();
@@ -239,7 +239,7 @@ class TransactionalProducerTest {
                 try {
                     sent.add(send(producer));
                 } catch (ApiException e) {
-                    // The first answer was there before the last record.
+                    // The first response arrived before the last record was sent.
                     assertTrue(e.getMessage().startsWith("Cannot execute"), e.getMessage());
                 }
             }

@@ -12,7 +12,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Sends bulk requests, and decides about each action by its own result. */
 final class BulkWriter {
-    /** Without the fields that nobody reads, the response is ten times smaller. */
+    /** Requests only the fields that are used, which makes the response ten times smaller. */
     private static final String PATH = "/_bulk?filter_path=items.*.status,items.*.error";
 
     private final SearchClient client;
@@ -64,7 +64,7 @@ final class BulkWriter {
 
     private void handleResults(Response response, List<BulkAction> actions, JsonNode items)
             throws UnavailableException {
-        // Later actions for the same document are sent again too. Otherwise an old action could have the last word.
+        // Later actions for the same document are retried too. Otherwise an older action could overwrite them.
         Set<String> waiting = new HashSet<>();
         String reason = null;
         for (int i = 0; i < actions.size(); i++) {

@@ -27,7 +27,7 @@ final class Retries {
     }
 
     /**
-     * Sends Connect away if it comes too early. It does so whenever it commits offsets.
+     * Refuses an attempt before the backoff has passed. Connect retries early whenever it commits offsets.
      *
      * @throws RetriableException if the next attempt has to wait
      */

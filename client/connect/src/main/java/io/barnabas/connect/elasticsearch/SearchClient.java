@@ -138,8 +138,8 @@ final class SearchClient {
         try {
             return JSON.readTree(text);
         } catch (IOException e) {
-            // Proxies answer with HTML if the server behind them is not ready. The status says whether this is
-            // temporary.
+            // Proxies answer with HTML if the server behind them is not ready.
+            // The status says whether this is temporary.
             return MissingNode.getInstance();
         }
     }

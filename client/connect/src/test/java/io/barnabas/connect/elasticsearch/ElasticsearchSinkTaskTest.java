@@ -38,7 +38,7 @@ class ElasticsearchSinkTaskTest {
 
     @Test
     void shouldSendAgainOnlyDocumentsThatAreNotStored() {
-        // Given a server that has no time for the second document
+        // Given a server that rejects the second document with status 429
         start(Map.of());
         server.willAnswerItems(item(201), item(429), item(201));
         List<SinkRecord> records = List.of(record(0, "a"), record(1, "b"), record(2, "c"));

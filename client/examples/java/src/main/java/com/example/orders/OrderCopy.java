@@ -83,9 +83,8 @@ public final class OrderCopy {
             System.out.println("Copied " + orders.count() + " orders");
         } catch (KafkaException e) {
             System.err.println("Copying " + orders.count() + " orders again after " + e);
-            // Throws if this producer cannot continue, for example because another one uses its id. Then the program
-            // ends,
-            // and can be started again.
+            // Throws if this producer cannot continue, for example because another one uses its id.
+            // Then the program ends, and can be started again.
             producer.abortTransaction();
             for (TopicPartition partition : orders.partitions()) {
                 consumer.seek(partition, orders.records(partition).get(0).offset());

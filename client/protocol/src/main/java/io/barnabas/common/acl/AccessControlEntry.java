@@ -24,7 +24,7 @@ public record AccessControlEntry(
                 && (permissionType == AclPermissionType.ALLOW || permissionType == AclPermissionType.DENY);
     }
 
-    /** In the words of Apache's commands. */
+    /** Uses the format of Apache's commands. */
     @Override
     public String toString() {
         return "(principal=" + principal + ", host=" + host + ", operation=" + operation + ", permissionType="

@@ -59,8 +59,8 @@ public enum AclOperation {
     }
 
     /**
-     * The operations of which a permission includes this one, as bits. A client that may read, write, delete or alter
-     * something may also describe it.
+     * The operations whose permission implies this one, as bits. A client that may read, write, delete or alter something may
+     * also describe it.
      */
     int allowedBy() {
         int same = bit() | ALL.bit();
@@ -71,7 +71,7 @@ public enum AclOperation {
         };
     }
 
-    /** The operations of which a denial includes this one, as bits. */
+    /** The operations whose denial also denies this one, as bits. */
     int deniedBy() {
         return bit() | ALL.bit();
     }

@@ -16,7 +16,7 @@ public record ResourcePattern(ResourceType resourceType, String name, PatternTyp
         return new ResourcePattern(type, name, PatternType.LITERAL);
     }
 
-    /** In the words of Apache's commands and logs. */
+    /** Uses the format of Apache's commands and logs. */
     @Override
     public String toString() {
         return "ResourcePattern(resourceType=" + resourceType + ", name=" + name + ", patternType=" + patternType + ")";

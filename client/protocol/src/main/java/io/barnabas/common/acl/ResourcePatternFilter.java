@@ -40,7 +40,7 @@ public record ResourcePatternFilter(ResourceType resourceType, String name, Patt
                 : new ResourcePattern(resourceType, name, patternType);
     }
 
-    /** In the words of Apache's commands, which show a pattern here. */
+    /** Uses the format of Apache's commands, which show a pattern here. */
     @Override
     public String toString() {
         return "ResourcePattern(resourceType=" + resourceType + ", name=" + (name == null ? "<any>" : name)

@@ -41,7 +41,7 @@ public final class ConfigDef {
     }
 
     /**
-     * The value of every key: the given one, read and checked, or the default. Names not defined here are left out.
+     * Returns the value of every key: the parsed and validated setting, or the default. Names not defined here are left out.
      *
      * @throws ConfigException for the first value (in alphabetical order of keys) that cannot be used
      */

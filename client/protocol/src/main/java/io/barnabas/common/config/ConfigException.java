@@ -29,7 +29,7 @@ public final class ConfigException extends RuntimeException {
         return new ConfigException("Invalid value " + value + " for configuration " + name + ": " + reason);
     }
 
-    /** The same failure, knowing what would have been accepted. */
+    /** Returns the same failure with the allowed values added. */
     ConfigException withAllowed(String allowedValues) {
         return new ConfigException(getMessage(), allowedValues, getCause());
     }

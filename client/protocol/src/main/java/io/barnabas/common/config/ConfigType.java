@@ -29,7 +29,7 @@ public enum ConfigType {
     }
 
     /**
-     * Reads a value of this type; blanks around it do not count. Classes stay names: nothing is loaded here.
+     * Parses a value of this type and ignores surrounding blanks. A class stays a name and is not loaded.
      *
      * @return Boolean, String, Integer, Short, Long, Double, {@code List<String>} or {@link Password}; null for null
      * @throws ConfigException when the text is not of this type

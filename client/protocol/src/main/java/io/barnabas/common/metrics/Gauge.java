@@ -1,6 +1,6 @@
 package io.barnabas.common.metrics;
 
-/** A value that is calculated when somebody reads it. */
+/** A value that is calculated when it is read. */
 @FunctionalInterface
 public non-sealed interface Gauge extends Metric {
     /** A number or a text. It must not block. */

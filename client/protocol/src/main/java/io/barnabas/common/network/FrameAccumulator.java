@@ -6,19 +6,20 @@ import io.netty.buffer.ByteBufAllocator;
 /**
  * Cuts a stream of bytes into length-prefixed frames. One per connection, used by that connection's thread alone.
  *
- * <p>Whole frames are slices of the buffer they were read into. Of a frame that is not whole yet, the socket reads
- * straight into the buffer that will hold it ({@link #readBuffer}), so bytes are copied only when the buffer grows.
+ * <p>Whole frames are slices of the buffer they were read into. The socket reads the rest of an incomplete frame straight into
+ * the buffer that will hold it ({@link #readBuffer}), so bytes are copied only when the buffer grows.
  *
- * <p>Memory: nothing is held while no bytes are waiting. The buffer grows to at most {@value #GROWTH} times (above 1
- * MiB: twice) the bytes that have arrived, and never past the frame's length. For frames of up to {@link #FREE_BYTES}
- * it does so without asking; for larger ones each step beyond {@link #HEAD_BYTES} needs leave of {@link FrameMemory}.
- * While that is refused {@link #isWaiting()} is true, and the caller must not read until {@link #maybeGrow()} has
- * succeeded.
+ * <p>Memory: nothing is held while no bytes are waiting. The buffer grows to at most {@value #GROWTH} times (above 1 MiB: twice)
+ * the bytes that have arrived, and never past the frame's length. For frames of up to {@link #FREE_BYTES} it needs no
+ * reservation. For larger ones, each step beyond {@link #HEAD_BYTES} needs a reservation from {@link FrameMemory}. While that is
+ * refused, {@link #isWaiting()} is true, and the caller must not read until {@link #maybeGrow()} has succeeded.
  */
 public final class FrameAccumulator {
-    /** Frames of at most this size are buffered without leave: they never wait for larger ones. */
+    /** Frames up to this size are buffered without a reservation, so they never wait for larger ones. */
     public static final int FREE_BYTES = 64 * 1024;
-    /** What is buffered of a larger frame before it needs leave, and is enough to see whether it is worth reading. */
+    /**
+     * The bytes of a larger frame that are buffered without a reservation. They are enough to decide whether to read the rest.
+     */
     public static final int HEAD_BYTES = 16 * 1024;
 
     private static final int LENGTH_BYTES = 4;
@@ -51,8 +52,8 @@ public final class FrameAccumulator {
     }
 
     /**
-     * The buffer to read the next bytes into, with room for at least one; hand it to {@link #add} afterwards, also when
-     * nothing was read. The caller owns one reference.
+     * The buffer to read the next bytes into, with room for at least one. Pass it to {@link #add} afterwards, also when nothing
+     * was read. The caller owns one reference.
      *
      * @param guess how many bytes to make room for when no frame has begun, based on the last reads
      */
@@ -113,7 +114,7 @@ public final class FrameAccumulator {
         return cut(frameBytes, readable);
     }
 
-    /** Bytes reserved for the frame that {@link #next()} just returned; from now on the caller's to release. */
+    /** Returns the bytes reserved for the frame that {@link #next()} just returned. The caller must release them. */
     public int takeReservedBytes() {
         int taken = reservedBytes;
         reservedBytes = 0;
@@ -175,7 +176,7 @@ public final class FrameAccumulator {
         return frame;
     }
 
-    /** Makes room for the rest of a frame that takes {@code neededBytes} with its length, or begins to wait. */
+    /** Makes room for the rest of a frame of {@code neededBytes}, including its length field, or starts to wait for memory. */
     private void prepareFor(long neededBytes) {
         int writable = buffer.writableBytes();
         boolean wholeBufferIsThisFrames = buffer.readerIndex() == 0 && writable > 0;
@@ -195,8 +196,7 @@ public final class FrameAccumulator {
     private void grow(int capacity) {
         if (memory.reserve(capacity - reservedBytes, announcedBytes())) {
             reservedBytes = capacity;
-            // There can be more bytes than expected: the bytes that a closing peer left are read without a request for
-            // them.
+            // There can be more bytes than expected, because the last bytes of a closing peer are read unrequested.
             moveTo(Math.max(capacity, buffer.readableBytes()));
         } else {
             refusedCapacity = capacity;

@@ -1,6 +1,6 @@
 package io.barnabas.common.network;
 
-/** A peer announced a frame of a length that cannot be: negative, or above the limit. The stream is lost with it. */
+/** A peer announced a frame length that is negative or above the limit. The rest of the stream cannot be read. */
 public final class InvalidFrameException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -64,8 +64,8 @@ public record NetworkTransport(
     }
 
     /**
-     * One small arena per network thread, small caches: a broker's buffers live for microseconds, so little needs to be
-     * kept ready. Requests above a chunk are allocated and freed one by one. Memory on the heap is for TLS only.
+     * Creates an allocator with one small arena per network thread and small caches, because a broker's buffers live for
+     * microseconds. Requests larger than a chunk are not pooled. Heap memory is used for TLS only.
      */
     public static ByteBufAllocator newAllocator(int networkThreads) {
         return new PooledByteBufAllocator(

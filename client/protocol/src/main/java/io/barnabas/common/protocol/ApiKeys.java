@@ -3,7 +3,7 @@ package io.barnabas.common.protocol;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The APIs of the protocol, with the versions of the spec. What a broker serves and advertises is less. */
+/** The APIs of the protocol, with the versions of the spec. A broker serves and advertises only a subset. */
 public enum ApiKeys {
     PRODUCE(ApiMessageType.PRODUCE),
     FETCH(ApiMessageType.FETCH),
@@ -160,7 +160,7 @@ public enum ApiKeys {
         return version >= oldestVersion() && version <= latestVersion();
     }
 
-    /** Whether the spec has announced that the version will go. */
+    /** Whether the spec marks the version as deprecated. */
     public boolean isVersionDeprecated(short version) {
         return version >= messageType.lowestDeprecatedVersion() && version <= messageType.highestDeprecatedVersion();
     }

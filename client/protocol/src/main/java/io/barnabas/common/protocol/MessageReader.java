@@ -18,10 +18,13 @@ import java.util.List;
  * fixed-width ones. All methods throw {@link SchemaException} for malformed input.
  */
 public final class MessageReader {
-    /** Tagged fields of one struct, and unknown ones of one message: they cost far more heap than their two bytes. */
+    /**
+     * The limit for the tagged fields of one struct, and for the unknown ones of one message. Each takes far more heap than its
+     * two bytes on the wire.
+     */
     static final int MAX_TAGGED_FIELDS = 1_000;
 
-    /** Array elements any message may have; above that it must bring {@link #BYTES_PER_FURTHER_ELEMENT} for each. */
+    /** The array elements that any message may have. Each further one requires {@link #BYTES_PER_FURTHER_ELEMENT} bytes. */
     static final int FREE_ELEMENTS = 1 << 18;
 
     static final int BYTES_PER_FURTHER_ELEMENT = 16;
@@ -37,8 +40,8 @@ public final class MessageReader {
     private int elementsLeft;
 
     /**
-     * Reads like {@link #MessageReader(ByteBuf)}, but refuses a message with more than {@code maxElements} structs and
-     * strings in all its arrays together: an element of two bytes can be an object of a hundred.
+     * Reads like {@link #MessageReader(ByteBuf)}, but refuses a message with more than {@code maxElements} structs and strings in
+     * all its arrays together. An element of two bytes can take a hundred bytes of heap.
      */
     public MessageReader(ByteBuf buffer, int maxElements) {
         this.buffer = buffer;
@@ -46,7 +49,7 @@ public final class MessageReader {
         this.elementsLeft = maxElements;
     }
 
-    /** Reads from the buffer's reader index to its writer index; the buffer stays the caller's to release. */
+    /** Reads from the buffer's reader index to its writer index. The caller still has to release the buffer. */
     public MessageReader(ByteBuf buffer) {
         this(buffer, FREE_ELEMENTS + buffer.readableBytes() / BYTES_PER_FURTHER_ELEMENT);
     }
@@ -134,7 +137,7 @@ public final class MessageReader {
         throw new SchemaException(field + " has a varint of more than 5 bytes");
     }
 
-    /** A length, or -1 for null; never more than {@code remaining / unit}. */
+    /** Reads a length, or -1 for null. It is never more than {@code remaining / unit}. */
     private int readLength(String field, boolean flexible, boolean nullable, int unit) {
         long length = flexible ? Integer.toUnsignedLong(readUnsignedVarint(field)) - 1 : readInt(field);
         return checkLength(field, length, nullable, unit);
@@ -231,7 +234,7 @@ public final class MessageReader {
      * <p>A struct can take two bytes on the wire and a hundred on the heap. The elements of a message are counted, so
      * that a long request of empty structs cannot fill the heap. No real message comes near the limit.
      *
-     * @param smallest fewest bytes an element takes, at least 1; the count cannot exceed what they leave room for
+     * @param smallest the smallest size of an element in bytes, at least 1; it limits the count
      */
     public int readArrayCount(String field, boolean flexible, boolean nullable, int smallest) {
         int count = readLength(field, flexible, nullable, smallest);
@@ -243,7 +246,7 @@ public final class MessageReader {
         return count;
     }
 
-    /** The capacity to start a list with: lists grow with what is read, not with what was claimed. */
+    /** The initial capacity of a list. Lists grow as elements are read, because the claimed count may be false. */
     public static int firstCapacity(int count) {
         return Math.min(count, MAX_FIRST_CAPACITY);
     }
@@ -331,14 +334,14 @@ public final class MessageReader {
         return (int) size;
     }
 
-    /** Narrows the reader to a tagged field; the result goes to {@link #leaveTag}. */
+    /** Limits the reader to one tagged field. Pass the result to {@link #leaveTag}. */
     public int enterTag(int size) {
         int outer = end;
         end = buffer.readerIndex() + size;
         return outer;
     }
 
-    /** Widens the reader again; the field must have been read to its end. */
+    /** Restores the reader's limit. The field must have been read to its end. */
     public void leaveTag(String field, int outer) {
         if (remaining() != 0) {
             throw new SchemaException("Tagged field " + field + " has " + remaining() + " bytes too many");

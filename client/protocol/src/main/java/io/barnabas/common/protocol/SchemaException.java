@@ -7,7 +7,7 @@ package io.barnabas.common.protocol;
 public final class SchemaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The text is the whole story; there is no stack trace, since a hostile peer could order them by the thousand. */
+    /** Has no stack trace, because a hostile peer could cause thousands of these exceptions. */
     public SchemaException(String message) {
         super(message, null, false, false);
     }

@@ -138,7 +138,7 @@ public final class BatchReader implements AutoCloseable {
         throw RecordCursor.invalidStructure("varint is too long, the most significant bit in the 5th byte is set");
     }
 
-    /** Has so many bytes in the window, from the position on. */
+    /** Ensures that the window has this many bytes after the position. */
     private void require(int bytes) {
         while (limit - position < bytes) {
             if (in == null) {
@@ -149,7 +149,7 @@ public final class BatchReader implements AutoCloseable {
         }
     }
 
-    /** Moves what is left to the front, and takes a larger window when that is full: it holds only what has arrived. */
+    /** Moves the unread bytes to the front. The window grows only when it is full of bytes that have really arrived. */
     private void makeRoom() {
         if (position > 0) {
             System.arraycopy(window, position, window, 0, limit - position);

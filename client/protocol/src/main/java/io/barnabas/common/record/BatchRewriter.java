@@ -46,7 +46,7 @@ public final class BatchRewriter implements AutoCloseable {
         this.cursor = source.isCompressed() ? RecordCursor.copying(source, buffers, records) : source.cursor(buffers);
     }
 
-    /** The walk over the source's records. Moving it may throw {@link BatchTooLargeException}. */
+    /** The cursor over the source's records. Moving it may throw {@link BatchTooLargeException}. */
     public RecordCursor cursor() {
         return cursor;
     }

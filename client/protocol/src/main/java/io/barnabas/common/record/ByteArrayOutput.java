@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A growing array that can be written at its end and patched at its beginning; no locks, no checked exceptions. */
+/** A growing array that supports appending, and patching of its beginning. It has no locks and no checked exceptions. */
 final class ByteArrayOutput extends OutputStream {
     private byte[] bytes;
     private int size;

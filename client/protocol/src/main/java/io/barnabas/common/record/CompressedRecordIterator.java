@@ -11,9 +11,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * The records of a compressed batch, each in an array of its own. What decompression holds is freed at the last
- * record, at the first error, or when an iterator left halfway is collected. The array of a record grows as its bytes
- * arrive, so a size that the data does not live up to costs nothing.
+ * Iterates over the records of a compressed batch, each in its own array. It frees the decompression resources at the last
+ * record, at the first error, or when an abandoned iterator is garbage collected. A record's array grows as its bytes arrive, so
+ * a false size costs no memory.
  */
 final class CompressedRecordIterator implements Iterator<Record> {
     private static final int FIRST_CHUNK = 16 * 1024;
@@ -151,7 +151,7 @@ final class CompressedRecordIterator implements Iterator<Record> {
         }
     }
 
-    /** Frees what is held; there is nothing to be read any more. */
+    /** Frees the decompression resources. No more records can be read. */
     private void abandon() {
         passed = count;
         buffers.release(window);

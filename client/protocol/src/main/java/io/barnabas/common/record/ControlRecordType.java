@@ -14,7 +14,7 @@ public enum ControlRecordType {
     SNAPSHOT_FOOTER((short) 4),
     KRAFT_VERSION((short) 5),
     KRAFT_VOTERS((short) 6),
-    /** A type of a later release; to be skipped. */
+    /** A type from a later release. Readers skip it. */
     UNKNOWN((short) -1);
 
     static final int KEY_SIZE = 4;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A walk over the batches of a file that reads headers alone, several at once where they lie close together, and the
- * records of a batch only when asked to. Views it gives out are valid until the next move. Not for use by two threads.
+ * Iterates over the batches of a file. It reads only headers, several at once if they are close together. It reads the records of
+ * a batch on request. The views that it returns are valid until the next move. Not thread-safe.
  */
 public final class FileBatchCursor {
     /** Enough for one header: among large batches, the bytes between headers are not worth reading. */
@@ -70,7 +70,7 @@ public final class FileBatchCursor {
     }
 
     /**
-     * The current batch with all its bytes, in memory of this cursor's own that it uses again for the next one.
+     * Loads the whole current batch. The cursor reuses the memory for the next batch.
      *
      * @throws CorruptRecordException when the batch is larger than {@code maxBytes}, before anything is allocated
      */

@@ -8,9 +8,8 @@ import java.nio.channels.WritableByteChannel;
 import java.util.Objects;
 
 /**
- * A slice of a segment file: what a fetch answers with, so that the bytes go from the page cache to the socket without
- * a visit to the heap. All reads give their position and leave the channel's own alone; any number of threads may use
- * one channel. The channel is its segment's to close.
+ * A slice of a segment file. Fetch responses use it, so that the bytes go from the page cache to the socket and bypass the heap.
+ * All reads are positional, so any number of threads may share one channel. The segment owns the channel and closes it.
  */
 public final class FileRecords implements Records {
     private final FileChannel channel;

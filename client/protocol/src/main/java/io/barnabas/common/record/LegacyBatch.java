@@ -92,7 +92,7 @@ final class LegacyBatch {
     }
 
     /**
-     * Gives out the messages in a compressed message one by one, so that only one is in memory at a time.
+     * Passes on the messages in a compressed message one by one, so that only one is in memory at a time.
      *
      * @param maxBytes the largest of them that is read
      * @throws InvalidRecordException when they do not parse, or one is larger
@@ -181,7 +181,7 @@ final class LegacyBatch {
         return new Record(offset, timestamp, key, value, Header.NONE);
     }
 
-    /** The field whose length is at a position; {@code behind} bytes have to be left for what follows it. */
+    /** Returns the field whose length is at {@code lengthAt}. At least {@code behind} bytes must follow the field. */
     private static ByteBuffer field(ByteBuffer message, int lengthAt, int behind) {
         int length = message.getInt(lengthAt);
         int left = message.limit() - lengthAt - 4 - behind;

@@ -6,9 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes messages of magic 0 or 1: one per record, or a single one with all records compressed in it. Compaction needs it
- * for old segments, and fetches of consumers older than Kafka 0.11 do. The formats have no headers, so headers are lost.
- * Not for use by two threads.
+ * Writes messages of magic 0 or 1: one per record, or a single one with all records compressed in it. Compaction needs it for old
+ * segments, and fetches of consumers older than Kafka 0.11 do. The formats have no headers, so headers are lost. Not thread-safe.
  */
 public final class LegacyBatchBuilder {
     private static final int NULL_SIZE = -1;
@@ -59,8 +58,8 @@ public final class LegacyBatchBuilder {
             writeMessage(out, record.offset(), record);
         } else {
             scratch.reset();
-            // Magic 1 uses offsets relative to the first message, so that a broker can assign offsets without
-            // compressing again (KIP-31).
+            // Magic 1 uses offsets relative to the first message.
+            // So a broker can assign offsets without compressing again (KIP-31).
             boolean relative = magic == RecordBatch.MAGIC_VALUE_V1;
             writeMessage(scratch, relative ? record.offset() - firstOffset : record.offset(), record);
             try {

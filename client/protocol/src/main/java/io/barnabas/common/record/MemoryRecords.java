@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 
-/**
- * Batches in a buffer, heap or direct. Nothing is copied: the batches are views of the buffer, valid as long as it is.
- */
+/** Batches in a heap or direct buffer. The batches are views of the buffer, so they are valid only as long as it is. */
 public final class MemoryRecords implements Records {
     public static final MemoryRecords EMPTY = new MemoryRecords(ByteBuffer.allocate(0));
 

@@ -8,17 +8,16 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * A record batch where it lies: a view at an offset of a buffer, big-endian as on the wire, that copies nothing.
- * Reading never moves the buffer's position, so any number of threads may read one buffer as long as none calls a
- * setter.
+ * A view of a record batch in a buffer, big-endian as on the wire. It copies nothing. Reading never moves the buffer's position,
+ * so any number of threads may read one buffer as long as none calls a setter.
  *
  * <p>Layout of magic 2 (KIP-98), lengths in bytes: base offset 8, length 4 (of all that follows), partition leader
  * epoch 4, magic 1, CRC 4 (CRC-32C of all that follows), attributes 2, last offset delta 4, base timestamp 8, max
  * timestamp 8, producer id 8, producer epoch 2, base sequence 4, record count 4, records. Because base offset and
  * leader epoch lie before the checksum, a broker can set them without recomputing it.
  *
- * <p>A view of magic 0 or 1 (one message, or the wrapper of compressed ones) answers for offset, size, timestamp,
- * compression and checksum; what these formats lack reads as -1 or false.
+ * <p>A view of magic 0 or 1 (one message, or the wrapper of compressed ones) provides offset, size, timestamp, compression and
+ * checksum. Fields that these formats lack read as -1 or false.
  */
 public final class RecordBatch implements Iterable<Record> {
     public static final byte MAGIC_VALUE_V0 = 0;
@@ -77,7 +76,7 @@ public final class RecordBatch implements Iterable<Record> {
         throwIfImpossible();
     }
 
-    /** Whole length of the batch whose first {@link #LOG_OVERHEAD} bytes lie at {@code start}; checked for sanity. */
+    /** Returns the total size of the batch whose first {@link #LOG_OVERHEAD} bytes are at {@code start}, after a range check. */
     static int sizeAt(ByteBuffer buffer, int start) {
         int length = buffer.getInt(start + LENGTH_OFFSET);
         if (length < LegacyBatch.RECORD_OVERHEAD_V0) {
@@ -131,8 +130,8 @@ public final class RecordBatch implements Iterable<Record> {
     }
 
     /**
-     * The offset at the front of the header: that of the first record in magic 2, that of the last one before. It needs
-     * no records, unlike {@link #baseOffset} in the old formats.
+     * The offset at the front of the header: that of the first record in magic 2, and that of the last record in older formats.
+     * It needs no records, unlike {@link #baseOffset} in the old formats.
      */
     public long headerOffset() {
         return buffer.getLong(start);
@@ -232,9 +231,7 @@ public final class RecordBatch implements Iterable<Record> {
         return magic == MAGIC_VALUE_V2 && (attributes() & DELETE_HORIZON_FLAG_MASK) != 0;
     }
 
-    /**
-     * From when compaction may drop the tombstones or markers of this batch, in ms (KIP-534); kept as base timestamp.
-     */
+    /** The time in ms after which compaction may drop the tombstones or markers (KIP-534). It is stored as the base timestamp. */
     public OptionalLong deleteHorizonMs() {
         return hasDeleteHorizonMs() ? OptionalLong.of(baseTimestamp()) : OptionalLong.empty();
     }
@@ -337,8 +334,8 @@ public final class RecordBatch implements Iterable<Record> {
     }
 
     /**
-     * A walk over the records that allocates nothing per record and never holds more than a window of a compressed
-     * batch. Magic 2 only. To be closed.
+     * Returns a cursor over the records. It allocates nothing per record and holds only a window of a compressed batch. Magic 2
+     * only. The caller must close it.
      *
      * @throws InvalidRecordException when the header claims a negative count or an unknown codec, or the compressed
      *     data does not begin like one of its codec

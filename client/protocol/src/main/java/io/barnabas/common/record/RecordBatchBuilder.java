@@ -50,9 +50,9 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * Writes into an array that was used before; what is in it does not matter.
+     * Writes into a reused array, whose contents do not matter.
      *
-     * @param buffer of at least 61 bytes; left alone, and another one taken, when the batch outgrows it
+     * @param buffer at least 61 bytes; the builder switches to a new array if the batch outgrows it
      */
     public RecordBatchBuilder(Compression compression, byte[] buffer) {
         this.compression = compression;
@@ -107,7 +107,7 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /** From when compaction may drop the batch's tombstones, in ms (KIP-534); takes the base timestamp's place. */
+    /** Sets the time in ms after which compaction may drop the tombstones (KIP-534). It replaces the base timestamp. */
     public RecordBatchBuilder deleteHorizonMs(long timestamp) {
         throwIfStarted();
         this.deleteHorizonMs = timestamp;
@@ -145,9 +145,9 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * Appends at an offset above the last one, as compaction leaves them.
+     * Appends at an offset above the last one. Gaps are allowed, because compaction leaves them.
      *
-     * @param timestamp any: brokers accept what clients made of it, and compaction has to copy it
+     * @param timestamp any value, because brokers accept any from clients and compaction has to copy it
      * @throws IllegalArgumentException when the offset does not follow
      */
     public RecordBatchBuilder appendWithOffset(
@@ -162,8 +162,8 @@ public final class RecordBatchBuilder {
     }
 
     /**
-     * Ends the batch's range of offsets, and with it that of its sequence numbers, above its last record, as compaction
-     * does when it drops the records at a batch's end.
+     * Extends the batch's range of offsets and sequence numbers beyond its last record. Compaction does this when it drops the
+     * records at the end of a batch.
      *
      * @param offset at least that of the last record
      */
@@ -206,7 +206,9 @@ public final class RecordBatchBuilder {
         return (int) (offset - baseOffset);
     }
 
-    /** Where a record's fields go: straight to the end, or first into a piece that the codec then takes whole. */
+    /**
+     * The output for a record's fields: the batch itself, or with compression a scratch buffer that the codec takes in one piece.
+     */
     private ByteArrayOutput target() {
         if (records == out) {
             return out;

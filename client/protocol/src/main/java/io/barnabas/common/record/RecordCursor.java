@@ -37,9 +37,8 @@ public abstract sealed class RecordCursor implements AutoCloseable permits Buffe
     }
 
     /**
-     * A cursor that also passes every uncompressed byte to {@code copy}, so that a batch is checked and rewritten in
-     * one pass. The batch must be compressed. What {@code copy} throws, {@link #next} throws as {@link
-     * java.io.UncheckedIOException}.
+     * A cursor that also passes every uncompressed byte to {@code copy}, so that a batch is checked and rewritten in one pass.
+     * The batch must be compressed. {@link #next} wraps an exception from {@code copy} in {@link java.io.UncheckedIOException}.
      */
     public static RecordCursor copying(RecordBatch batch, BufferSupplier buffers, OutputStream copy) {
         return new StreamRecordCursor(batch, buffers, copy, false);

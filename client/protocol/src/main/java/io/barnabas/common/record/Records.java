@@ -1,8 +1,7 @@
 package io.barnabas.common.record;
 
 /**
- * A sequence of record batches as it lies in memory or in a file. The last batch may be cut short, as in a fetch
- * response limited by bytes.
+ * A sequence of record batches in memory or in a file. The last batch may be truncated, as in a fetch response with a size limit.
  */
 public sealed interface Records permits MemoryRecords, FileRecords {
 

@@ -8,8 +8,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
 /**
- * The cursor over compressed records: decompresses through one window and skips keys, values and headers without ever
- * holding them, so a batch that unpacks to gigabytes costs time but no memory.
+ * The cursor over compressed records. It decompresses through one window, and skips keys, values and headers without keeping
+ * them. So a batch that unpacks to gigabytes costs time but no memory.
  */
 final class StreamRecordCursor extends RecordCursor {
     private final BufferSupplier buffers;
@@ -177,7 +177,7 @@ final class StreamRecordCursor extends RecordCursor {
         return position < limit || fill();
     }
 
-    /** Replaces the window, all of it consumed, with the next bytes; false at the end of the data. */
+    /** Refills the consumed window with the next bytes. Returns false at the end of the data. */
     private boolean fill() {
         dropped += limit;
         position = 0;

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Damaged and hostile batches: only the declared exceptions, and never much memory. */
+/** Checks that damaged and hostile batches cause only the declared exceptions and need little memory. */
 class MalformedBatchTest {
-    /** What reading one damaged batch of a few hundred bytes may allocate: buffers of the codecs, no more. */
+    /** The memory that reading one damaged batch of a few hundred bytes may allocate. It only covers the codecs' buffers. */
     private static final long ALLOCATION_LIMIT = 6L << 20;
 
     private final long seed = Long.getLong("seed", System.nanoTime());
@@ -160,7 +160,7 @@ class MalformedBatchTest {
         return builder.build();
     }
 
-    /** Reads all there is to read; true when nothing was wrong. */
+    /** Reads all records. Returns true if there was no error. */
     private static boolean readEverything(ByteBuffer bytes, String what) {
         long before = allocated();
         boolean good = true;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.record.DefaultRecordBatch;
 import org.apache.kafka.common.record.MutableRecordBatch;
 import org.junit.jupiter.api.Test;
 
-/** Batches of magic 2 against the kafka-clients of the contract, both ways. */
+/** Checks that batches of magic 2 are compatible with the reference kafka-clients, in both directions. */
 class RecordBatchCompatibilityTest {
     private static final int ROUNDS = 400;
 

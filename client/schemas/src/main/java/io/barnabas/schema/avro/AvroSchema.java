@@ -18,8 +18,7 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
     public static AvroSchema parse(SchemaText text) throws InvalidSchemaException {
         try {
             // Many registered schemas have a default of the wrong type, such as null for ["string", "null"].
-            // Confluent's registry
-            // accepts them unless it is configured otherwise.
+            // Confluent's registry accepts them unless it is configured otherwise.
             Schema.Parser parser = new Schema.Parser().setValidateDefaults(false);
             text.resolved().values().forEach(parser::parse);
             List<Schema> referenced = List.copyOf(parser.getTypes().values());

@@ -62,7 +62,7 @@ record Alternatives(List<Part> parts, List<Part> excluded) {
         }
     }
 
-    /** These values as far as they have one type. */
+    /** Restricts these alternatives to values of one type. */
     Alternatives ofType(ValueType type) {
         List<Part> typed = new ArrayList<>(parts);
         typed.add(new Part(type.schema(), null));

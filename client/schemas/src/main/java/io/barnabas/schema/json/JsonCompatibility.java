@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides whether every value that is valid for the writer is valid for the reader. What cannot be decided counts as a reason
- * against the reader.
+ * Decides whether every value that is valid for the writer is valid for the reader. An undecidable case counts as incompatible.
  *
  * <p>There is one exception, which Confluent's registry makes as well: a new required property may have a default instead.
  */

@@ -3,7 +3,7 @@ package io.barnabas.schema.json;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Regular expressions for the names of properties. They come from strangers, so their size and time are limited. */
+/** Regular expressions for the names of properties. They are untrusted input, so their size and run time are limited. */
 final class NamePattern {
     private static final int MAX_PATTERN_CHARS = 1000;
     private static final int MAX_STEPS = 100_000;

@@ -55,7 +55,7 @@ public final class AvroSubjects {
      * @param text the schema of the values, as it is registered
      * @param schema the same schema, parsed
      * @throws SchemaRegistryException if the registry refuses the schema, does not know it or does not answer
-     * @throws RecordFormatException if the latest version is to be used, but cannot read values of the schema
+     * @throws RecordFormatException if the latest version is configured, but cannot read values of the schema
      */
     public Target target(String subject, SchemaText text, Schema schema) {
         if (!usesLatest) {

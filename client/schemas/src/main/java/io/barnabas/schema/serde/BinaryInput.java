@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads the encodings that Avro and Protobuf share. Records come from strangers: no length is trusted, and a few bytes cannot
- * stand for endless values.
+ * Reads the encodings that Avro and Protobuf share. Records are untrusted input, so it checks every length and limits the number
+ * of values.
  */
 public final class BinaryInput {
     /** Values without any bytes, such as nulls in an array. */

@@ -58,7 +58,7 @@ final class ProtobufToJson {
         return WellKnownTypes.simplify(message.getType(), object);
     }
 
-    /** What a field shows that the record does not have, or null for nothing. */
+    /** The value to show for a field that the record lacks, or null to omit the field. */
     private JsonNode absent(MessageType message, Field field) {
         ProtoType type = field.getType();
         if (type.isMap()) {

@@ -69,8 +69,8 @@ public final class RecordText {
     }
 
     private static String protobuf(ProtobufSchema schema, BinaryInput input) {
-        // The path to the message: its position in the file, and then in the message around it. A single 0 stands for
-        // the first.
+        // The path to the message: its position in the file, and then in each enclosing message.
+        // A single 0 stands for the first message.
         long count = input.readZigZag();
         List<Integer> path = new ArrayList<>();
         for (long i = 0; i < count; i++) {

@@ -45,7 +45,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     private final Duration maxDelay;
 
     private final Map<String, TopicFormat> formats = new HashMap<>();
-    /** What the user declared of topics that may still be empty. */
+    /** The formats that the user declared for topics that may still be empty. */
     private final Map<String, TopicFormat> declared = new HashMap<>();
 
     private Set<String> names;

@@ -82,7 +82,7 @@ public final class FormatDetector {
         }
     }
 
-    /** Looks whether the field {@code ts} of all values holds times. */
+    /** Checks whether the field {@code ts} holds a time in all values. */
     private TopicFormat withTime(TopicFormat.Kind kind, RowType row, TopicFormat.AvroText avro, List<byte[]> values) {
         TopicFormat format = new TopicFormat(kind, row, avro, null);
         int index = row.getFieldIndex(TopicFormat.TIME_FIELD);

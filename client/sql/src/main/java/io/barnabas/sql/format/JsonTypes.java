@@ -27,7 +27,7 @@ final class JsonTypes {
     /** Numbers from the narrowest type to the widest. */
     private static final List<LogicalType> NUMBERS =
             List.of(new BigIntType(), new DecimalType(DecimalType.MAX_PRECISION, 0), new DoubleType());
-    /** An object with more fields is a map with names of its own. It is shown as text. */
+    /** An object with more fields is probably a map with arbitrary keys. It is shown as text. */
     private static final int MAX_FIELDS = 1000;
     /** Deeper values are text. */
     private static final int MAX_DEPTH = 20;

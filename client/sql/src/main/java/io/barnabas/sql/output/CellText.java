@@ -30,7 +30,7 @@ final class CellText {
         return (time.getNano() == 0 ? SECONDS : MILLIS).format(time);
     }
 
-    /** Records come from strangers, and control characters can change the terminal. */
+    /** Escapes control characters, because records are untrusted input and could change the terminal. */
     private static String escape(String text) {
         if (text.chars().noneMatch(Character::isISOControl)) {
             return text;

@@ -109,7 +109,7 @@ public final class LiveTable extends ResultPrinter {
         forgetHiddenLines();
     }
 
-    /** What has left the screen cannot be erased any more. */
+    /** Forgets lines that have scrolled off the screen, because they cannot be erased any more. */
     private void forgetHiddenLines() {
         int hidden = rows.size() + (headerIsFixed ? 0 : HEADER_LINES) - screenLines;
         if (hidden > 0 && !headerIsFixed) {

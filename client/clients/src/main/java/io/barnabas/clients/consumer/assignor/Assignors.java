@@ -11,9 +11,9 @@ public final class Assignors {
     private Assignors() {}
 
     /**
-     * New assignors, in the order of preference.
+     * Creates the assignors, in the order of preference.
      *
-     * @throws ConfigException when a name is none of these, or two are the same, or no kind of rebalance suits all
+     * @throws ConfigException when a name is unknown or repeated, or the assignors have no rebalance protocol in common
      */
     public static List<ConsumerPartitionAssignor> named(List<String> names) {
         List<ConsumerPartitionAssignor> assignors = new ArrayList<>();

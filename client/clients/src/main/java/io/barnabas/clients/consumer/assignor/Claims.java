@@ -78,7 +78,7 @@ final class Claims {
         owners.put(partition, member);
     }
 
-    /** By member; an entry for each. The lists are the caller's to change. */
+    /** The owned partitions, with an entry for each member. The caller may change the lists. */
     Map<String, List<TopicPartition>> owned() {
         return owned;
     }
@@ -88,7 +88,7 @@ final class Claims {
         return disputed;
     }
 
-    /** Who had a partition in the newest of the generations before the newest. */
+    /** The previous owner of each partition: the member with the newest claim among the outdated generations. */
     Map<TopicPartition, String> previousOwners() {
         Map<TopicPartition, String> previous = new HashMap<>();
         Map<TopicPartition, Integer> generations = new HashMap<>();

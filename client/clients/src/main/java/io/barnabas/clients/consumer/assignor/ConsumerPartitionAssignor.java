@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** A way to share out partitions among the members of a group. */
+/** A strategy that assigns partitions to the members of a group. */
 public interface ConsumerPartitionAssignor {
     /** The name the members of a group agree on. */
     String name();
 
-    /** Whether members keep what they read during a rebalance and give up only what goes elsewhere (KIP-429). */
+    /** Whether members keep their partitions during a rebalance and revoke only those that move (KIP-429). */
     default boolean isCooperative() {
         return false;
     }
@@ -24,7 +24,7 @@ public interface ConsumerPartitionAssignor {
     }
 
     /**
-     * Shares out as the leader.
+     * Computes the assignment on the group leader.
      *
      * @param partitionsPerTopic how many partitions each topic has; topics that do not exist are absent
      * @param subscriptions by member id
@@ -33,7 +33,7 @@ public interface ConsumerPartitionAssignor {
     Map<String, List<TopicPartition>> assign(
             SortedMap<String, Integer> partitionsPerTopic, SortedMap<String, Subscription> subscriptions);
 
-    /** Takes note of what this member was given. */
+    /** Receives this member's assignment. */
     default void onAssignment(Collection<TopicPartition> partitions, int generationId) {}
 
     /** Partitions {@code 0..count-1} of every topic, in order. */

@@ -30,7 +30,7 @@ public final class CooperativeStickyAssignor implements ConsumerPartitionAssigno
         generation = generationId;
     }
 
-    /** For leaders older than subscriptions that carry the generation themselves. */
+    /** Sends the generation as user data, for older leaders that do not read it from the subscription. */
     @Override
     public ByteBuffer subscriptionUserData() {
         return ByteBuffer.allocate(Integer.BYTES).putInt(generation).flip();

@@ -56,7 +56,7 @@ final class EvenShares {
         return shares;
     }
 
-    /** Partitions that one member has and another was given, with the latter. */
+    /** The partitions that move to another member, each with its new owner. */
     Map<TopicPartition, String> transferring() {
         return transferring;
     }

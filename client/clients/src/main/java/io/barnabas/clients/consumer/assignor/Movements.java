@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The partitions that one balancing has moved so far, by topic. If a partition is to move from A to B and another one
- * of its topic has moved from B to A, that one moves back instead. The balance is the same with one move less.
+ * The partitions that one balancing has moved so far, by topic. If a partition should move from A to B and another one of its
+ * topic has moved from B to A, that one moves back instead. The balance is the same with one move less.
  */
 final class Movements {
     private record Way(String from, String to) {}
 
-    /** A partition whose place in a hash set is the one Kafka's class has there, so that both pick the same one. */
+    /** A partition with the hash code of Kafka's class, so that both assignors pick the same one from a hash set. */
     private record Placed(TopicPartition partition) {
         private static final int PRIME = 31;
 
@@ -31,7 +31,7 @@ final class Movements {
     private final Map<TopicPartition, Way> ways = new HashMap<>();
     private final Map<String, Map<Way, Set<Placed>>> byTopic = new HashMap<>();
 
-    /** What to move for the same effect as moving the partition. */
+    /** Returns the partition to move instead: one whose earlier move this would undo, or else the given one. */
     TopicPartition actualToMove(TopicPartition partition, String from, String to) {
         Map<Way, Set<Placed>> ofTopic = byTopic.get(partition.topic());
         if (ofTopic == null) {

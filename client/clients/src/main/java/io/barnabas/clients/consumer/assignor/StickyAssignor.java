@@ -93,16 +93,16 @@ public final class StickyAssignor implements ConsumerPartitionAssignor {
         }
     }
 
-    /** Finds what a member remembers in its subscription. */
+    /** Reads a member's previous assignment from its subscription. */
     @FunctionalInterface
     interface Remembering {
         Claims.Memory of(Subscription subscription);
     }
 
     /**
-     * Shares out, stickily.
+     * Computes a sticky assignment.
      *
-     * @param transferring takes the partitions that go from one member to another, with the latter
+     * @param transferring receives the partitions that move to another member, each with its new owner
      */
     static Map<String, List<TopicPartition>> share(
             SortedMap<String, Integer> partitionsPerTopic,

@@ -76,7 +76,7 @@ final class UnevenShares {
         });
     }
 
-    /** Partitions that the fewest members can have come first. */
+    /** Returns all partitions. Those of topics with the fewest subscribers come first. */
     private List<TopicPartition> allPartitions() {
         List<String> topics = new ArrayList<>(partitionsPerTopic.keySet());
         topics.sort(
@@ -110,7 +110,7 @@ final class UnevenShares {
         }
     }
 
-    /** Members nothing can be moved from or to. */
+    /** Sets aside the members that can neither give up nor receive a partition. */
     private Map<String, List<TopicPartition>> setAsideSettled() {
         Map<String, List<TopicPartition>> settled = new HashMap<>();
         for (String member : topicsOf.keySet()) {
@@ -160,7 +160,7 @@ final class UnevenShares {
         return sum;
     }
 
-    /** Moves what makes shares more alike, until nothing does. Returns whether something was moved. */
+    /** Moves partitions for as long as that improves the balance. Returns whether any was moved. */
     private boolean move(List<TopicPartition> movable) {
         boolean moved = false;
         boolean again = true;

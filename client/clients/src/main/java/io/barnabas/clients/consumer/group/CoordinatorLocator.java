@@ -24,7 +24,7 @@ public final class CoordinatorLocator {
     private static final String LOGGER = "org.apache.kafka.clients.consumer.internals.ConsumerCoordinator";
     private static final byte GROUP = 0;
     private static final int FIRST_VERSION_OF_SEVERAL_KEYS = 4;
-    /** A broker that has just started, or makes the topic of the groups, needs no explanation. */
+    /** A shorter wait is not logged. It is normal while a broker starts or creates the offsets topic. */
     private static final long EXPLAIN_AFTER_MS = 3_000;
 
     private static final long ALREADY_EXPLAINED = Long.MIN_VALUE;

@@ -8,7 +8,7 @@ package io.barnabas.clients.consumer.group;
  * @param protocolName the assignor the group has agreed on, null before that
  */
 public record Generation(int id, String memberId, String protocolName) {
-    /** No member. */
+    /** The generation of a consumer that is not a member. */
     public static final Generation NONE = new Generation(-1, "", null);
 
     public boolean hasMemberId() {

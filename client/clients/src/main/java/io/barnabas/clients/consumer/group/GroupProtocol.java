@@ -11,25 +11,24 @@ public interface GroupProtocol {
     /** A member as the leader sees it. */
     record Member(String memberId, String groupInstanceId, byte[] metadata) {}
 
-    /** What the group is for. A coordinator refuses members of another type. */
+    /** The protocol type of the group. A coordinator refuses members of another type. */
     String type();
 
-    /** The ways this member can share out, the preferred one first. */
+    /** The assignors that this member supports, the preferred one first. */
     List<Offer> offers();
 
     /**
      * Prepares to rejoin, on the polling thread. It is called again until it is complete.
      *
-     * @param generation the last one, or {@link Generation#NONE} when the group has given this member up
+     * @param generation the last one, or {@link Generation#NONE} when the group has removed this member
      * @return whether it is done
      */
     boolean onJoinPrepare(Generation generation);
 
     /**
-     * Shares out as the leader; on any thread.
+     * Computes the assignment on the group leader. Any thread may call it.
      *
-     * @param skipAssignment the coordinator keeps the old assignment (a static leader came back): nothing is to be
-     *     shared out
+     * @param skipAssignment whether the coordinator keeps the old assignment, because a static leader has rejoined
      * @return the assignment by member id; null if more metadata is necessary, and then it is called again
      */
     Map<String, byte[]> performAssignment(Generation generation, List<Member> members, boolean skipAssignment);

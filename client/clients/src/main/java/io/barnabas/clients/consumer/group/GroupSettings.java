@@ -7,10 +7,10 @@ import io.barnabas.clients.Backoff;
  *
  * @param groupId the group
  * @param groupInstanceId of a static member (KIP-345), or null
- * @param sessionTimeoutMs how long the coordinator does without heartbeats
+ * @param sessionTimeoutMs how long the coordinator keeps a member without heartbeats
  * @param heartbeatIntervalMs between heartbeats
  * @param maxPollIntervalMs between two calls of poll; the group waits as long for members to rejoin
- * @param requestTimeoutMs how long an answer may take that does not wait for others
+ * @param requestTimeoutMs the time-out of requests that do not wait for other members
  * @param retryBackoff between attempts
  */
 public record GroupSettings(

@@ -7,9 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps a member alive while the application is busy with its records. It touches the network only when the application
- * does not: it tries the lock the application holds during a call, and goes away at once when that is taken, for then
- * the call itself sends heartbeats.
+ * Sends heartbeats while the application processes its records. It uses the network only if it gets the consumer's lock without
+ * waiting. Otherwise a call of the application holds the lock, and that call sends the heartbeats.
  */
 public final class HeartbeatThread implements Runnable {
     private static final String LOGGER = "org.apache.kafka.clients.consumer.internals.AbstractCoordinator";
@@ -40,7 +39,7 @@ public final class HeartbeatThread implements Runnable {
         thread.start();
     }
 
-    /** Ends it; to be called under the lock, after which it will not touch anything any more. */
+    /** Stops the thread. The caller must hold the lock. After that the thread uses neither membership nor client. */
     public void close() {
         closed.countDown();
     }

@@ -16,7 +16,7 @@ final class Heartbeats {
         this.settings = settings;
     }
 
-    /** The member has joined: heartbeats from now on. */
+    /** Starts the heartbeats, because the member has joined. */
     void start(long nowMs) {
         active = true;
         lastAnswerMs = nowMs;
@@ -72,7 +72,7 @@ final class Heartbeats {
         return active && nowMs - lastPollMs > settings.maxPollIntervalMs();
     }
 
-    /** How long there is nothing to do here, in ms. */
+    /** The ms until the heartbeats need attention again. */
     long waitMs(long nowMs) {
         if (!active) {
             return settings.heartbeatIntervalMs();

@@ -43,7 +43,7 @@ public final class Membership {
     private final GroupProtocol protocol;
     private final GroupRequests requests;
     private final Heartbeats heartbeats;
-    /** Counts heartbeats: the answer to one that is not waited for any more means nothing. */
+    /** Numbers the heartbeats, so that the response to an abandoned one is ignored. */
     private int beats;
 
     private final ClientLogger log;
@@ -63,7 +63,7 @@ public final class Membership {
     private byte[] share;
     private RuntimeException failure;
     private int leaving;
-    /** The member whose LeaveGroup request is still to be sent; null for none. */
+    /** The member whose LeaveGroup request has not been sent yet; null for none. */
     private Generation left;
 
     public Membership(
@@ -81,7 +81,7 @@ public final class Membership {
         this.log = log;
     }
 
-    /** The generation this member belongs to; {@link Generation#NONE} or one without number outside of a group. */
+    /** The generation of this member. Outside a group it is {@link Generation#NONE} or has the id -1. */
     public Generation generation() {
         return generation;
     }
@@ -91,12 +91,12 @@ public final class Membership {
         return state == State.STABLE;
     }
 
-    /** Whether a rebalance is under way that {@link #poll} will bring to its end. */
+    /** Whether a rebalance is under way that {@link #poll} will complete. */
     public boolean isRebalancing() {
         return state == State.PREPARING_REBALANCE || state == State.COMPLETING_REBALANCE;
     }
 
-    /** Whether the member has nothing left to do before it can read what it was given. */
+    /** Whether the member has applied its assignment and does not need to rejoin. */
     public boolean isSettled() {
         return state == State.STABLE && !rejoinNeeded && share == null;
     }
@@ -267,7 +267,7 @@ public final class Membership {
         }
     }
 
-    /** What join and sync may be answered with instead of success. */
+    /** Handles an error in a JoinGroup or SyncGroup response. */
     private void onGroupError(Errors error, String reason) {
         switch (error) {
             case COORDINATOR_LOAD_IN_PROGRESS, REBALANCE_IN_PROGRESS -> retryJoin(reason);
@@ -287,7 +287,7 @@ public final class Membership {
         }
     }
 
-    /** Joins again a little later, as the member it is. */
+    /** Rejoins with the same member id after a backoff. */
     private void retryJoin(String reason) {
         forgetAttempt();
         if (state != State.UNJOINED) {
@@ -324,7 +324,7 @@ public final class Membership {
         rejoinReason = "rebalance failed with " + cause.getClass().getSimpleName();
     }
 
-    /** The coordinator does not know this member any more, or not in this generation. */
+    /** Resets the generation, because the coordinator no longer knows this member or its generation. */
     private void giveUp(String reason, boolean keepMemberId) {
         log.info(LOGGER, "Resetting generation " + (keepMemberId ? "" : "and member id ") + "due to: " + reason);
         forgetAttempt();
@@ -336,7 +336,7 @@ public final class Membership {
         rejoinReason = reason;
     }
 
-    /** A commit was refused because of who this member is. */
+    /** Handles a commit that was refused because of the member id or the generation. */
     public void onCommitRefused(Generation committed, Errors error) {
         if (committed.equals(generation)) {
             giveUp("offset commit failed with " + error, error == Errors.ILLEGAL_GENERATION);
@@ -356,7 +356,7 @@ public final class Membership {
             locator.markUnknown("session timed out without receiving a heartbeat response");
         }
         if (!locator.isKnown()) {
-            // Else the next coordinator would be given up for the silence of the one before.
+            // Otherwise the next coordinator would time out because the previous one did not respond.
             beats++;
             heartbeats.restartSession(nowMs);
         }

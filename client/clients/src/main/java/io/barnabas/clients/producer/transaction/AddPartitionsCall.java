@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Makes partitions part of the transaction; no record goes to one before. */
+/** Adds partitions to the transaction. No record is sent to a partition before that. */
 final class AddPartitionsCall extends TransactionCall {
-    /** Newer ones are for brokers among themselves (KIP-890). */
+    /** Newer versions are for requests between brokers (KIP-890). */
     private static final short NEWEST_FOR_CLIENTS = 3;
 
     private final Set<TopicPartition> partitions;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Calls in the order of their turns, and those of one turn in the order made. */
+/** Queues calls by their turn. Calls of the same turn stay in the order in which they were added. */
 final class CallQueue {
     private final List<TransactionCall> calls = new ArrayList<>();
 

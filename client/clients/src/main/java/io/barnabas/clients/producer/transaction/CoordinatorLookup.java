@@ -47,7 +47,7 @@ final class CoordinatorLookup {
         this.groupId = groupId;
     }
 
-    /** Whether it is this coordinator that is meant. */
+    /** Whether this lookup is for the given group. Null means the transaction coordinator. */
     boolean isOf(String group) {
         return group == null ? groupId == null : group.equals(groupId);
     }
@@ -73,7 +73,7 @@ final class CoordinatorLookup {
         return null;
     }
 
-    /** How long {@link #ready} cannot give anything without an event of the network, in ms. */
+    /** The ms until {@link #ready} may try again. */
     long delayMs(long nowMs) {
         return Math.max(0, nextAttemptMs - nowMs);
     }

@@ -12,9 +12,7 @@ final class InitProducerIdCall extends TransactionCall {
     private final ProducerIdentity present;
     private final PendingOperation operation;
 
-    /**
-     * @param present the identity whose epoch is to be raised; null for a producer's first
-     */
+    /** @param present the identity whose epoch is bumped; null for a producer's first request */
     InitProducerIdCall(TransactionManager manager, ProducerIdentity present, PendingOperation operation) {
         super(manager);
         this.present = present;

@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Hands offsets to a group's coordinator, which keeps them back until the transaction is committed. */
+/** Sends offsets to a group's coordinator. They stay pending until the transaction is committed. */
 final class OffsetCommitCall extends TransactionCall {
     /** The first version with the member's id and generation (KIP-447). */
     private static final short FIRST_WITH_MEMBER = 3;

@@ -17,8 +17,8 @@ public final class PendingOperation {
     private volatile boolean learned;
 
     /**
-     * @param call what the caller called, such as {@code commitTransaction}
-     * @param awaited the request whose answer is waited for, as messages name it
+     * @param call the name of the API method, such as {@code commitTransaction}
+     * @param awaited the name of the awaited request, for messages
      */
     PendingOperation(String call, String awaited) {
         this.call = call;
@@ -47,11 +47,11 @@ public final class PendingOperation {
     }
 
     /**
-     * Waits for the end.
+     * Waits until the operation completes.
      *
      * @param timeoutMs 0 or more
      * @throws TimeoutException if the time is up; the operation continues, and the same call waits for it again
-     * @throws RuntimeException what went wrong
+     * @throws RuntimeException the failure of the operation
      */
     public void await(long timeoutMs) {
         try {

@@ -8,17 +8,17 @@ import io.barnabas.common.protocol.Errors;
 abstract class TransactionCall {
     /** The next step after a response. */
     enum Verdict {
-        /** It is over, well or not. */
+        /** The call has succeeded or failed. */
         DONE,
         /** Send it again, later. */
         RETRY,
-        /** Send it again very soon: the coordinator is busy ending the transaction before. */
+        /** Retry very soon. The coordinator is still completing the previous transaction. */
         RETRY_SOON,
         /** Find the coordinator again, then retry. */
         FIND_COORDINATOR
     }
 
-    /** The order in which calls go, whenever they were made. */
+    /** The order in which calls are sent, regardless of when they were created. */
     enum Turn {
         INIT,
         ADD,
@@ -46,7 +46,7 @@ abstract class TransactionCall {
         return Short.MAX_VALUE;
     }
 
-    /** The group whose coordinator is meant; null for the coordinator of the transaction. */
+    /** The group whose coordinator receives the call; null for the transaction coordinator. */
     String groupId() {
         return null;
     }
@@ -57,7 +57,7 @@ abstract class TransactionCall {
 
     abstract Verdict onResponse(ApiMessage response);
 
-    /** It will not be sent any more. */
+    /** Called when the call is abandoned. */
     void onGivenUp(RuntimeException why) {
         // Most calls have no waiting caller.
     }
@@ -67,7 +67,7 @@ abstract class TransactionCall {
         inDoubt = false;
     }
 
-    /** An attempt has no answer: the coordinator may have done what it was asked, or do it yet. */
+    /** Records that an attempt got no response. The coordinator may have executed the request, or may still do so. */
     final void leftInDoubt() {
         inDoubt = true;
     }
@@ -81,14 +81,14 @@ abstract class TransactionCall {
         return ++failures;
     }
 
-    /** What errors mean that every coordinator gives for every request; null when it is another. */
+    /** Handles the errors that all coordinator requests share. Returns null for any other error. */
     final Verdict common(Errors error) {
         switch (error) {
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR -> {
                 return Verdict.FIND_COORDINATOR;
             }
             case INVALID_PRODUCER_EPOCH, PRODUCER_FENCED -> {
-                // Coordinators before KIP-588 return the first error and mean the second.
+                // Coordinators before KIP-588 return INVALID_PRODUCER_EPOCH for a fenced producer.
                 return fatal(manager.fenced());
             }
             case TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> {
@@ -115,7 +115,9 @@ abstract class TransactionCall {
         return Verdict.DONE;
     }
 
-    /** The coordinator has forgotten the producer: a fresh epoch helps where there is one to be had (KIP-360). */
+    /**
+     * Handles a producer that the coordinator no longer knows. An epoch bump recovers it, if the broker supports that (KIP-360).
+     */
     final Verdict abortableByFreshEpoch(RuntimeException failure) {
         manager.onLostIdentity(failure);
         onGivenUp(failure);

@@ -11,7 +11,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 
-/** Carries the calls of a {@link TransactionManager} to the coordinators, one at a time. On the producer's thread. */
+/** Sends the calls of a {@link TransactionManager} to the coordinators, one at a time. It runs on the producer's thread. */
 public final class TransactionDriver {
     /**
      * Sends the requests of transactional calls.
@@ -22,7 +22,7 @@ public final class TransactionDriver {
 
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.TransactionManager";
     private static final long NEVER_MS = Long.MAX_VALUE;
-    /** While the coordinator ends the transaction before, which takes it no longer than to write its markers. */
+    /** The backoff while the coordinator completes the previous transaction. It only has to write the markers. */
     private static final long SOON_MS = 20;
 
     private static final short FIRST_VERSION_THAT_RAISES_EPOCHS = 3;
@@ -50,8 +50,8 @@ public final class TransactionDriver {
     /**
      * Makes the next call if it can be made now.
      *
-     * @param quiet whether every record handed over so far has its outcome
-     * @return how long nothing more can be done here without an event of the network or of the API, in ms
+     * @param quiet whether every accepted record has an outcome
+     * @return the ms until there is more to do, unless a network event or an API call comes first
      */
     public long drive(boolean quiet) {
         if (inFlight) {

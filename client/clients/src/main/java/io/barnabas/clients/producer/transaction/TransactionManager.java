@@ -48,7 +48,7 @@ public final class TransactionManager {
         this.log = log;
     }
 
-    // What callers of the API do.
+    // Methods for callers of the API.
 
     /**
      * Begins {@code initTransactions()}.
@@ -117,7 +117,7 @@ public final class TransactionManager {
     private PendingOperation end(boolean commit) {
         PendingOperation operation = pend(commit ? "commitTransaction" : "abortTransaction", "EndTxn(" + commit + ")");
         if (lastError instanceof ApiException cause && cause.error() == Errors.INVALID_PRODUCER_ID_MAPPING) {
-            // A coordinator that does not know the producer has no transaction of its to end.
+            // A coordinator that does not know the producer has no transaction to end.
             askForFreshEpoch(operation);
         } else {
             calls.add(new EndTxnCall(this, commit, operation));
@@ -139,7 +139,7 @@ public final class TransactionManager {
         }
     }
 
-    /** Makes a partition part of the transaction if it is not yet; throws unless records may be sent now. */
+    /** Adds a partition to the transaction if it is new. Throws unless records may be sent now. */
     public synchronized void maybeAddPartition(TopicPartition partition) {
         if (state != TransactionState.IN_TRANSACTION || pending != null) {
             throwIfCannotSend(partition.toString());
@@ -147,7 +147,7 @@ public final class TransactionManager {
         partitions.maybeAdd(partition);
     }
 
-    /** A record could not even be handed over: the transaction would lack it. */
+    /** Records that a send has failed before its record was queued. An open transaction must then be aborted. */
     public synchronized void onSendFailed(ApiException failure) {
         if (state == TransactionState.IN_TRANSACTION) {
             onAbortableError(failure);
@@ -159,7 +159,7 @@ public final class TransactionManager {
         return pending;
     }
 
-    /** The operation that an earlier call of the same kind has started and stopped waiting for. */
+    /** Returns the operation that an earlier, timed-out call of the same method has started, or null. */
     private PendingOperation pendingOrNull(String call) {
         if (pending != null && !pending.isLearned() && pending.call().equals(call)) {
             return pending;
@@ -205,12 +205,12 @@ public final class TransactionManager {
         state = next;
     }
 
-    // What the producer's thread does.
+    // Methods for the producer's thread.
 
     /**
      * The next call to make, or null. It stays the next one until {@link #onCallDone}.
      *
-     * @param quiet whether every record handed over so far has its outcome; a transaction is not ended before
+     * @param quiet whether every accepted record has an outcome; a transaction is not ended before that
      */
     synchronized TransactionCall nextCall(boolean quiet) {
         if (state == TransactionState.IN_TRANSACTION || state == TransactionState.COMMITTING_TRANSACTION) {
@@ -266,7 +266,7 @@ public final class TransactionManager {
         return state == TransactionState.INITIALIZING ? null : identity;
     }
 
-    /** Why records that no broker has seen are to be given up; null while they are not. */
+    /** The exception with which unsent records must fail; null if they can still be sent. */
     public synchronized RuntimeException whyGiveUpRecords() {
         if (!isSpoilt()) {
             return null;
@@ -274,7 +274,7 @@ public final class TransactionManager {
         return lastError == null ? new TransactionAbortedException() : lastError;
     }
 
-    /** What makes the producer useless; null while it is not. */
+    /** The fatal error, or null. */
     public synchronized RuntimeException fatalError() {
         return state == TransactionState.FATAL_ERROR ? lastError : null;
     }
@@ -290,9 +290,9 @@ public final class TransactionManager {
     }
 
     /**
-     * A batch was given up.
+     * Records that a batch has failed.
      *
-     * @param numbered whether its records bore sequence numbers, which are lost with it
+     * @param numbered whether its records had sequence numbers, which are lost with it
      */
     public synchronized void onBatchFailed(RuntimeException failure, boolean numbered) {
         switch (Errors.forException(failure)) {
@@ -310,7 +310,7 @@ public final class TransactionManager {
         }
     }
 
-    /** Numbers were lost, or the coordinator lost the producer: only a fresh epoch puts that right. */
+    /** Handles lost sequence numbers, or a producer that the coordinator no longer knows. Only an epoch bump can recover. */
     public synchronized void onLostIdentity(RuntimeException failure) {
         if (!freshEpochsToBeHad) {
             onFatalError(failure);
@@ -322,7 +322,7 @@ public final class TransactionManager {
 
     synchronized void onAbortableError(RuntimeException failure) {
         if (state == TransactionState.ABORTABLE_ERROR || !TransactionState.ABORTABLE_ERROR.mayFollow(state)) {
-            // What happened first is what counts. Or it is being aborted already, or there is nothing to abort.
+            // The first error is kept. There is also nothing to do during an abort or without a transaction.
             return;
         }
         log.info(LOGGER, "Transiting to abortable error state due to " + failure);
@@ -358,7 +358,7 @@ public final class TransactionManager {
         giveUpCalls();
     }
 
-    // What calls report.
+    // Methods through which calls report their results.
 
     String transactionalId() {
         return transactionalId;

@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The partitions of a transaction: those that the coordinator must be told of, those that are on their way to it, and those
- * that it has confirmed.
+ * The partitions of a transaction in three sets: new ones, those in an AddPartitionsToTxn request, and those that the coordinator
+ * has confirmed.
  */
 final class TransactionPartitions {
     private final Set<TopicPartition> fresh = new LinkedHashSet<>();

@@ -11,9 +11,9 @@ enum TransactionState {
     IN_TRANSACTION,
     COMMITTING_TRANSACTION,
     ABORTING_TRANSACTION,
-    /** Something went wrong; aborting the transaction puts it right. */
+    /** An error has occurred. The producer can continue after it aborts the transaction. */
     ABORTABLE_ERROR,
-    /** Nothing can be done any more but to close the producer. */
+    /** The producer can only be closed. */
     FATAL_ERROR;
 
     boolean mayFollow(TransactionState before) {

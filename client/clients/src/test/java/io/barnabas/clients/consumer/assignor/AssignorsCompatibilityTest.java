@@ -23,7 +23,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** Our assignors beside Kafka's, through random lives of groups: whoever leads, the result is the same. */
+/** Compares our assignors with Kafka's over random histories of groups. The result must not depend on which one leads. */
 class AssignorsCompatibilityTest {
     private static final int GROUPS = 400;
     private static final int REBALANCES = 8;
@@ -60,7 +60,7 @@ class AssignorsCompatibilityTest {
         }
     }
 
-    /** One group from its first member on. */
+    /** The history of one group, from its first member on. */
     private static final class Life {
         private final Random random;
         private final String name;
@@ -120,7 +120,7 @@ class AssignorsCompatibilityTest {
             }
         }
 
-        /** A member that missed a rebalance still names what it had. */
+        /** Makes a member claim partitions that it does not own, as after a missed rebalance. */
         private void claimWhatIsNotTheirs() {
             String id = any(new ArrayList<>(members.keySet()));
             Member was = members.get(id);

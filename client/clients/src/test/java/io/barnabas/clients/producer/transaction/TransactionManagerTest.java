@@ -46,7 +46,7 @@ class TransactionManagerTest {
 
     private final TransactionManager manager = new TransactionManager("t", 60_000, new ClientLogger(""));
 
-    /** Answers the next call, which is over after that as the driver sees to it. */
+    /** Answers the next call. If that completes the call, it reports so to the manager, as the driver does. */
     private Verdict answer(ApiKeys expected, ApiMessage response) {
         TransactionCall call = manager.nextCall(true);
         assertEquals(expected, call.api());

@@ -108,8 +108,8 @@ final class Lz4FrameInput extends InputStream {
     }
 
     /**
-     * Decompresses a block into the target where any block fits there, else aside; returns the bytes put into the
-     * target.
+     * Decompresses a block into the target if it is certain to fit, otherwise into an internal buffer. Returns the number of
+     * bytes written to the target.
      */
     private int nextBlock(byte[] target, int offset, int length) throws IOException {
         throwIfFewerThan(4);

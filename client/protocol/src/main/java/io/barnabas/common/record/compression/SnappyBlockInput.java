@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Decompresses snappy block by block. What a block claims to unpack to is held against what its bytes can hold. */
+/** Decompresses snappy block by block. It checks a block's claimed size against the most that its bytes can unpack to. */
 final class SnappyBlockInput extends InputStream {
     /** A copy element of 3 bytes yields at most 64: no block unpacks to more than 64/3 of its size. */
     private static final int MAX_RATIO = 22;
@@ -73,7 +73,10 @@ final class SnappyBlockInput extends InputStream {
         return n;
     }
 
-    /** Decompresses a block into the target where it fits there, else aside; returns the bytes put into the target. */
+    /**
+     * Decompresses a block into the target if it fits, otherwise into an internal buffer. Returns the number of bytes written to
+     * the target.
+     */
     private int nextBlock(byte[] target, int offset, int length) throws IOException {
         int size = blockSize();
         long claimed = unpackedLength(size);

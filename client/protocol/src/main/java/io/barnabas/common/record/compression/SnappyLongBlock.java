@@ -15,7 +15,7 @@ final class SnappyLongBlock extends InputStream {
     private final int end;
     private final long length;
     private final byte[] window = new byte[2 * HISTORY];
-    /** Bytes of the window that are decoded, and of these handed out. */
+    /** The number of decoded bytes in the window. The next field counts those that have been returned. */
     private int decoded;
 
     private int taken;
@@ -67,7 +67,7 @@ final class SnappyLongBlock extends InputStream {
         return n;
     }
 
-    /** Fills the window as far as it goes; everything decoded before has been handed out. */
+    /** Fills the window as far as possible. All bytes decoded earlier have been returned. */
     private void decode() throws IOException {
         if (decoded > HISTORY) {
             System.arraycopy(window, decoded - HISTORY, window, 0, HISTORY);

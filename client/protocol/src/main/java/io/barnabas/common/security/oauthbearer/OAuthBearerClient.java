@@ -43,8 +43,8 @@ final class OAuthBearerClient extends AbstractSaslClient {
                     state = State.COMPLETE;
                     return null;
                 }
-                // The challenge explains why the token is refused. The server ends the exchange after this answer
-                // (RFC 7628, section 3.2.3).
+                // The challenge explains why the token is refused.
+                // The server ends the exchange after this answer (RFC 7628, section 3.2.3).
                 state = State.REFUSED;
                 return new byte[] {SEPARATOR};
             default:

@@ -10,7 +10,7 @@ package io.barnabas.common.security.sasl;
  */
 public record RenewalWindow(double factor, double jitter, long minPeriodMs, long bufferMs) {
     /**
-     * When to renew a credential. A short life has no room for the two distances, so that they are ignored.
+     * Returns the time at which to renew a credential. If its lifetime is too short for both minimum distances, they are ignored.
      *
      * @param random from 0 to 1
      */

@@ -11,7 +11,7 @@ import javax.security.sasl.SaslException;
 /** The client's side of a SCRAM exchange. */
 public final class ScramClient extends AbstractSaslClient {
     private static final String GS2_HEADER = "n,,";
-    /** A server that asks for more rounds wants to keep the client busy. */
+    /** The limit keeps a hostile server from occupying the client's CPU. */
     private static final int MAX_ITERATIONS = 1_000_000;
 
     private enum State {

@@ -29,7 +29,7 @@ public final class ScramServer extends AbstractSaslServer {
     }
 
     /**
-     * A credential and whom it stands for.
+     * A credential and the user that it belongs to.
      *
      * @param user the user, or the owner of the token
      * @param expiresMs when it expires, in milliseconds since 1970; null for never
@@ -137,7 +137,7 @@ public final class ScramServer extends AbstractSaslServer {
         return answer.getBytes(UTF_8);
     }
 
-    /** Nobody may act for another user. */
+    /** Refuses an authorization id that names another user. */
     private static void throwIfForOther(String authorizationField, String user) throws SaslException {
         boolean forOther = !authorizationField.isEmpty()
                 && !(authorizationField.startsWith("a=")
