@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** The clients of a story. */
+/** The clients of a scenario. */
 final class Cast {
     private static final String READERS = "readers";
     private static final String PROCESSORS = "processors";
@@ -30,7 +30,7 @@ final class Cast {
     private SimAudience audience;
 
     /**
-     * @param nodes gives machines for clients
+     * @param nodes supplies the node ids for clients
      * @param plain partitions that are written without transactions
      */
     Cast(SimulatedCluster cluster, IntSupplier nodes, List<TopicPartition> plain) {
@@ -66,7 +66,7 @@ final class Cast {
                 cluster.witnesses()));
     }
 
-    /** Applications that process inputs into outputs, others that write to all topics, and a reader. */
+    /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
     void addTransactions(List<TopicPartition> newInputs, List<TopicPartition> outputs, List<TopicPartition> table) {
         inputs = newInputs;
         List<TopicPartition> written = new ArrayList<>(outputs);
@@ -97,13 +97,13 @@ final class Cast {
         processors.forEach(SimApplication::calm);
     }
 
-    /** Writes nothing new, completes what was begun, and processes what was written. */
+    /** Stops new writes. Clients still complete pending writes and process the existing records. */
     void stop() {
         producers.forEach(SimProducer::stop);
         transfers.forEach(SimApplication::stop);
     }
 
-    /** What is not done yet. */
+    /** Describes the work that the clients have not finished. */
     List<String> missing() {
         List<String> missing = new ArrayList<>();
         Histories histories = cluster.histories();
@@ -116,7 +116,7 @@ final class Cast {
                 }
             }
         }
-        // Where too many disks were lost, a coordinator may not know any more what it has promised.
+        // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());
         }
@@ -153,7 +153,7 @@ final class Cast {
         }
     }
 
-    /** How readers are, to be shown. */
+    /** Describes the state of each consumer, for failure messages. */
     List<String> states() {
         return consumers.stream().map(SimConsumer::state).toList();
     }

@@ -9,7 +9,7 @@ import io.barnabas.storage.compaction.CleaningRun;
 import java.util.List;
 import java.util.Random;
 
-/** The brokers' log cleaners: each compacts what it likes, when it likes. */
+/** Simulates the brokers' log cleaners. It compacts random logs at random times. */
 final class Cleaners {
     private static final int MAX_NEWEST = 12;
 

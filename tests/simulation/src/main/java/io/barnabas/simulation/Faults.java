@@ -240,7 +240,7 @@ final class Faults {
         }
     }
 
-    /** No new faults, and the old ones are mended. */
+    /** Stops injecting faults and repairs the existing ones. */
     void stop() {
         stopped = true;
         queue.note("all faults are mended");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
-/** One run: a cluster of a size, topics, clients and faults that a seed decides. */
+/** One simulation run. The seed determines the cluster size, the topics, the clients and the faults. */
 public final class Scenario {
     private static final int FIRST_CLIENT_NODE = 10;
     private static final long START_LIMIT_MS = 60_000;
@@ -36,7 +36,7 @@ public final class Scenario {
         this.hooks = hooks;
         this.calm = calm;
         this.transactional = Math.floorMod(seed, 2L) == 0;
-        // The size from the seed alone: the cluster's own chance begins with its first event.
+        // Derive the size from the seed, because the cluster's random generator does not exist yet.
         int size = 3 + (int) Math.floorMod(seed, 5L) / 3 + (Math.floorMod(seed, 7L) == 0 ? 1 : 0);
         this.cluster = new SimulatedCluster(seed, size, hooks.settings(), hooks);
         this.queue = cluster.queue();
@@ -51,7 +51,7 @@ public final class Scenario {
     }
 
     /**
-     * Plays it.
+     * Runs the scenario.
      *
      * @throws SimulationFailure when a rule is broken
      */
@@ -65,7 +65,7 @@ public final class Scenario {
                 faults.start();
                 admin.start();
             }
-            // A story about transactions has several times as many events in a second.
+            // A scenario with transactions has several times as many events per second.
             int share = transactional ? 2 : 1;
             cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
             faults.stop();

@@ -4,7 +4,7 @@ import io.barnabas.simulation.broker.Hooks;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The program behind scripts/simulate: plays seeds, one after the other, and stops at the first that breaks a rule. */
+/** The program behind scripts/simulate. It runs all given seeds in order and exits with 1 if any violates an invariant. */
 public final class Simulate {
     private Simulate() {}
 

@@ -31,7 +31,7 @@ public final class SimulatedCluster {
     private final Transactions transactions;
     private final Witnesses witnesses;
 
-    /** @param hooks what is broken on purpose */
+    /** @param hooks the deliberate defects, if any */
     public SimulatedCluster(long seed, int size, Map<String, String> settings, Hooks hooks) {
         this.queue = new EventQueue(new Random(seed * 0x9E3779B97F4A7C15L + 1));
         this.network = new SimNetwork(queue);
@@ -93,7 +93,7 @@ public final class SimulatedCluster {
         return witness;
     }
 
-    /** The receivers of clients' promises. */
+    /** Returns the observers that check the responses to clients. */
     public Witnesses witnesses() {
         return witnesses;
     }

@@ -1,5 +1,5 @@
 /**
- * A whole cluster and its clients on one thread, under a seed: the production code over a simulated world. See the
- * module's README.
+ * Runs a whole cluster and its clients on one thread, determined by a seed. The production code runs in a simulated environment.
+ * See the module's README.
  */
 package io.barnabas.simulation;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A handler that sees another request than was sent. */
+/** A handler that alters each request before handling it. */
 record BrokenHandler(RequestHandler<ApiMessage> handler, Consumer<ApiMessage> tamper)
         implements RequestHandler<ApiMessage> {
     static RequestHandlers in(RequestHandlers handlers, ApiKeys api, Consumer<ApiMessage> tamper) {

@@ -6,7 +6,7 @@ import io.barnabas.server.link.ResponseHandler;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
 
-/** A link that says something else than it was told to, or, where null comes out, nothing, for ever. */
+/** A link that alters requests. If the result is null, it sends nothing and never responds. */
 record BrokenLink(BrokerLink link, UnaryOperator<ApiMessage> tamper) implements BrokerLink {
     @Override
     public ScheduledExecutorService loop() {

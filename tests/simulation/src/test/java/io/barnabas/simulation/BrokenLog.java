@@ -11,7 +11,7 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.OptionalInt;
 
-/** A log as it should be; what is broken is overridden. */
+/** Delegates to a correct log. Tests override methods to introduce defects. */
 class BrokenLog implements PartitionLog {
     final SimLog log;
 

@@ -9,10 +9,10 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * ZooKeeper that writes something else than it was asked to, or reads something else than is there.
+ * A metadata store that alters writes and reads.
  *
- * @param tamper what becomes of writes
- * @param misread what becomes of a node's data
+ * @param tamper alters the writes
+ * @param misread alters the data of a node that is read
  */
 record BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>> tamper, BinaryOperator<String> misread)
         implements MetadataStore {
@@ -43,7 +43,7 @@ record BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>>
     public CompletableFuture<List<WriteResult>> multi(List<Write> writes) {
         List<Write> tampered = tamper.apply(writes);
         int dropped = writes.size() - tampered.size();
-        // Results are looked up by position: what was left out at the front is made up.
+        // Callers look up results by position, so add fake results for the dropped first writes.
         return store.multi(tampered).thenApply(results -> {
             List<WriteResult> all = new java.util.ArrayList<>();
             for (int i = 0; i < dropped; i++) {

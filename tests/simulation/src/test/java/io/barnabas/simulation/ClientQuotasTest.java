@@ -254,7 +254,7 @@ class ClientQuotasTest {
                 loads.add(new SimLoad(cluster.network(), node, ids, orders, kind, pipeline));
             }
         }
-        // Replication needs much more than that.
+        // Give the brokers quotas far below the needs of replication.
         for (int id : ids) {
             Map<String, String> little = Map.of("consumer_byte_rate", "100", "request_percentage", "0.01");
             set(brokers.get(0), ConfigEntity.user("node-" + id), little);
@@ -276,7 +276,7 @@ class ClientQuotasTest {
             healZooKeeper(failing.id());
             failing.start();
             await("all brokers serve", () -> brokers.stream().allMatch(SimBroker::isServing), LIMIT_MS);
-            // What was used under the old quota may have to be waited out.
+            // A client may still be throttled for its usage under the old quota.
             cluster.run(45_000);
 
             // Then

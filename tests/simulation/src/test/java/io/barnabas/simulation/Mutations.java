@@ -16,18 +16,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What tests that break rules on purpose have in common. */
+/** Helpers for tests that violate invariants on purpose. */
 final class Mutations {
     private static final int SEEDS = 60;
 
     private Mutations() {}
 
-    /** Plays seeds until the rule is seen to be broken. */
+    /** Runs seeds until one violates the invariant. */
     static void expect(String invariant, Hooks hooks) {
         expect(invariant, hooks, 1);
     }
 
-    /** @param first a seed that has shown it before. Most seeds do not get into the situation, and take long */
+    /** @param first a seed that has violated it before. Most seeds do not, and take long */
     static void expect(String invariant, Hooks hooks, long first) {
         Map<String, Integer> others = new TreeMap<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
@@ -56,7 +56,7 @@ final class Mutations {
         };
     }
 
-    /** The state of a transaction that the last record of a coordinator's log tells; -1 when there is none. */
+    /** Returns the transaction state in the last record of a coordinator's log, or -1 if there is none. */
     static int lastTransactionState(SimLog log) {
         List<StoredBatch> batches = log.files().batches();
         if (batches.isEmpty()) {
@@ -73,7 +73,7 @@ final class Mutations {
         return last.value().get(last.value().position() + Short.BYTES + Long.BYTES + Short.BYTES + Integer.BYTES);
     }
 
-    /** The same records, but of no transaction; markers as they are. */
+    /** Returns the same records without the transactional flag. Markers are unchanged. */
     static MemoryRecords withoutTransaction(MemoryRecords records) {
         RecordBatch batch = records.firstBatch();
         if (!batch.isTransactional() || batch.isControlBatch()) {

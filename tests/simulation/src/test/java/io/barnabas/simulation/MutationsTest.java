@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Each rule is broken on purpose, and somebody notices. */
+/** Violates each invariant on purpose and checks that the simulation detects it. */
 class MutationsTest {
     private static final TopicPartition ANY = new TopicPartition("any", 0);
 
@@ -180,7 +180,7 @@ class MutationsTest {
 
     @Test
     void shouldNoticeAnElectionFromOutsideTheInSyncSet() {
-        // A controller that begins takes every replica for one in sync.
+        // A new controller reads brokers 0, 1 and 2 as the in-sync set of every partition.
         expect(
                 "InSyncMeansComplete",
                 store(store -> new BrokenStore(
@@ -222,7 +222,7 @@ class MutationsTest {
                 store(store -> new BrokenStore(store, writes -> unfenced(store, writes), (path, data) -> data)));
     }
 
-    /** Another has been elected just before, and the write that should fail for it does not. */
+    /** Simulates the election of another controller, and removes the epoch check that would fail the write. */
     private static List<Write> unfenced(MetadataStore store, List<Write> writes) {
         for (Write write : writes) {
             if (write instanceof Write.SetData set && set.path().endsWith("/state") && set.version() > 2) {

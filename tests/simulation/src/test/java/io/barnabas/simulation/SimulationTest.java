@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Clusters under all kinds of faults; -Dsimulation.seeds says how many. */
+/** Runs clusters under all kinds of faults. -Dsimulation.seeds sets the number of runs. */
 class SimulationTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 80);
     private static final long OLD_PROTOCOL_SEEDS = SEEDS / 5;
@@ -26,7 +26,8 @@ class SimulationTest {
         return LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
                     Outcome outcome = play(seed);
-                    // More than twice what the busiest run needs; watches that multiply need thousands.
+                    // The limit is more than twice the rate of the busiest run.
+                    // Leaking watches cause thousands per second.
                     long storeRequestsPerSecond = 1_000 * outcome.storeRequests() / outcome.simulatedMs();
                     assertTrue(storeRequestsPerSecond < 200, outcome::toString);
                 }));

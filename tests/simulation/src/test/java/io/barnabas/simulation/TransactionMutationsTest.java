@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The rules of transactions and compaction, each broken on purpose, and somebody notices. */
+/** Violates each invariant of transactions and compaction on purpose and checks that the simulation detects it. */
 class TransactionMutationsTest {
     private static final int EMPTY = 0;
     private static final int PREPARE_COMMIT = 2;
@@ -80,7 +80,7 @@ class TransactionMutationsTest {
         }));
     }
 
-    /** The coordinator takes its newest record for committed as soon as it is written, if it says this. */
+    /** Makes the coordinator treat its newest record as committed at once, if the record has one of these states. */
     private static Hooks hastyCoordinator(int... states) {
         return Mutations.log("__transaction_state", log -> new BrokenLog(log) {
             @Override

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the scripts: all shell scripts with ShellCheck, where it is installed, and those for Windows against them. */
+/** Checks the shell scripts with ShellCheck, if it is installed, and compares the Windows scripts with them. */
 class ScriptsTest {
     @Test
     void shouldPassShellCheck() throws IOException, InterruptedException {

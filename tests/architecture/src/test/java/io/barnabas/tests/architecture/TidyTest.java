@@ -27,13 +27,13 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The written taste of the house, as a test: sizes, a note in every room, and calls that have a better replacement. */
+/** Checks the coding rules: size limits, a package-info.java in every package, and no banned calls. */
 class TidyTest {
     private static final int FILE_LINES = 600;
     private static final int METHOD_LINES = 60;
     private static final int PARAMETERS = 8;
 
-    /** What must not be called, and what to do instead. */
+    /** Banned calls and markers, each with its replacement. */
     private static final Map<Pattern, String> BANNED = Map.of(
             Pattern.compile("\\bThread\\.sleep\\(|TimeUnit\\.\\w+\\.sleep\\("), "wait on a condition or an event",
             Pattern.compile("\\bUUID\\.randomUUID\\("), "take io.barnabas.common.Uuid from the caller",
@@ -123,7 +123,7 @@ class TidyTest {
             if (length > METHOD_LINES) {
                 found.add(where + " has " + length + " lines, " + METHOD_LINES + " at most");
             }
-            // A record's canonical constructor lists its components; what it carries is data, not a call to be read.
+            // Constructors are exempt, because a record's canonical constructor lists all its components.
             if (method.getParameters().size() > PARAMETERS && !method.getName().contentEquals("<init>")) {
                 found.add(where + " has " + method.getParameters().size() + " parameters, " + PARAMETERS + " at most");
             }

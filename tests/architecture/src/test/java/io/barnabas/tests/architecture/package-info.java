@@ -1,2 +1,4 @@
-/** Holds the house's rules: which room may know which, what deterministic code never touches, how long things may be. */
+/**
+ * Tests of the architecture rules: dependencies between modules, calls that deterministic code must not make, and size limits.
+ */
 package io.barnabas.tests.architecture;

@@ -15,20 +15,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The same command lines through Apache's tools against both brokers, and where they answer differently. */
+/** Runs the same command lines with Apache's tools against both brokers and reports the differences in their output. */
 final class ApacheTools {
     private static final Path LIBS = Installation.HOME.resolve("tests/apache-kafka/target/libs");
     private static final Path CLASSES = Installation.HOME.resolve("tests/conformance/target/test-classes");
     private static final String COMMANDS = "io/barnabas/tests/conformance/apache-tools.commands";
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
-    /** What differs from run to run, or from moment to moment, and what stands in its place. */
+    /** Patterns of output that varies between runs, each with its placeholder. */
     private static final Map<Pattern, String> CHANGING = changing();
 
-    /** Commands that measure: their figures are no answer of the broker. */
+    /** Benchmark commands. Their numbers are not compared. */
     private static final Pattern MEASURES = Pattern.compile("\\$ kafka-(producer-perf|consumer-perf|e2e).*");
 
-    /** Groups are listed in the order of a hash table, and records written in the order of another. */
+    /** Commands whose output order depends on a hash table in the broker. */
     private static final Pattern UNORDERED =
             Pattern.compile("\\$ kafka-consumer-groups .*--list.*|.*OffsetsMessageFormatter");
 
@@ -44,7 +44,7 @@ final class ApacheTools {
         changing.put(Pattern.compile("/\\S*/data(?=[/\"])"), "<data>");
         changing.put(Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"), "<uuid>");
         changing.put(Pattern.compile("\\b1\\d{12}\\b"), "<ms>");
-        // A record's time takes a byte more when it is far enough from the first of its batch.
+        // A record's timestamp delta takes one more byte if it is far enough from the first timestamp of its batch.
         changing.put(Pattern.compile("\\bsize(\"?): ?\\d+"), "size$1:<n>");
         changing.put(Pattern.compile("\\b[Cc][Rr][Cc]: \\d+"), "crc: <n>");
         changing.put(Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d[.0-9]*Z?"), "<time>");
@@ -52,14 +52,14 @@ final class ApacheTools {
         return changing;
     }
 
-    /** Started by {@code scripts/conformance --tools}: prints what differs. */
+    /** Prints the differences. {@code scripts/conformance --tools} calls it. */
     public static void main(String[] arguments) throws Exception {
         List<String> differences = differences(Files.createTempDirectory("barnabas-tools"));
         differences.forEach(System.out::println);
         System.exit(differences.isEmpty() ? 0 : 1);
     }
 
-    /** A text per command that is answered differently, with both answers. */
+    /** Returns one text with both outputs for each command whose output differs. */
     static List<String> differences(Path work) throws Exception {
         CompletableFuture<Map<String, List<String>>> theirs =
                 CompletableFuture.supplyAsync(() -> transcript(Server.Broker.APACHE, work.resolve("apache")));
@@ -78,8 +78,8 @@ final class ApacheTools {
     }
 
     /**
-     * Of the versions, only the APIs that we serve: those that are missing have their own place in the plan. Fetch begins at
-     * 4 with us, for older ones want records in the formats before 0.11.
+     * Reduces Apache's list of API versions to the APIs that we serve. Our Fetch begins at version 4, because older versions need
+     * the record formats from before 0.11.
      */
     private static List<String> served(List<String> versions, List<String> ours) {
         return versions.stream()
@@ -129,7 +129,9 @@ final class ApacheTools {
         }
     }
 
-    /** By command, with a number where one is given twice: what was said on standard output, and the exit code. */
+    /**
+     * Returns the standard output and the exit code of each command. The keys are numbered, because a command can occur twice.
+     */
     private static Map<String, List<String>> answers(List<String> transcript) {
         Map<String, List<String>> answers = new LinkedHashMap<>();
         List<String> answer = new ArrayList<>();

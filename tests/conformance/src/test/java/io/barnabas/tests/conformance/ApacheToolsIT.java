@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's command-line tools, command by command: they say the same of Barnabas as of Apache's broker. */
+/** Checks that Apache's command-line tools print the same output for Barnabas as for Apache's broker. */
 @Tag("comparison")
 class ApacheToolsIT {
     @TempDir

@@ -2,7 +2,7 @@ package io.barnabas.tests.conformance;
 
 import java.util.List;
 
-/** The columns of the table; what each stands for is written in {@code tests/conformance/clients/README.md}. */
+/** The columns of the result table. {@code tests/conformance/clients/README.md} describes them. */
 final class Capability {
     static final List<String> ALL = List.of(
             "none",

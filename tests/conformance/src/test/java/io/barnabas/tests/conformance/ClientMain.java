@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs what users do with kafka-clients, compiled against the oldest version it is run with. It keeps the contract in
+ * Runs the scenarios for kafka-clients. It is compiled against the oldest version that it runs with. It follows the contract in
  * {@code tests/conformance/clients/README.md}.
  */
 public final class ClientMain {
     private ClientMain() {}
 
-    /** One thing users do. */
+    /** One scenario. */
     interface Use {
         void use() throws Exception;
     }

@@ -34,7 +34,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** What users of kafka-clients do as producers, as consumers without a group, and as administrators. */
+/** Scenarios for kafka-clients: producers, consumers without a group, and the admin client. */
 final class ClientProgram {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -23,8 +23,8 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * Runs the programs, a broker of its own for each lane of them: while one waits for its group to rebalance, another computes.
- * Started by {@code scripts/conformance}, which says what the arguments are.
+ * Runs the client programs in parallel lanes, each with its own broker. One program can use the CPU while another waits for a
+ * rebalance. {@code scripts/conformance} starts this class and documents its arguments.
  */
 final class Conformance {
     private static final Duration LIMIT = Duration.ofSeconds(150);
@@ -77,7 +77,7 @@ final class Conformance {
         }
     }
 
-    /** The outcomes in the programs' order; {@code progress} hears of each as it comes. */
+    /** Returns the outcomes in the order of the programs. Calls {@code progress} with each outcome as soon as it is known. */
     static List<Outcome> run(Server.Broker broker, Path work, List<Program> programs, Consumer<Outcome> progress) {
         Queue<Program> waiting = new ConcurrentLinkedQueue<>();
         List<Outcome> outcomes = Collections.synchronizedList(new ArrayList<>());
@@ -135,7 +135,7 @@ final class Conformance {
             try {
                 obey(process, server);
                 int exit = process.awaitExit(Duration.ofSeconds(1));
-                failure = exit <= 1 ? "" : "exit code " + exit; // 1 says that an answer is a failure
+                failure = exit <= 1 ? "" : "exit code " + exit; // exit code 1 means that a capability failed
             } catch (AssertionError e) {
                 failure = e.getMessage().lines().findFirst().orElse("no word");
             }
@@ -155,7 +155,7 @@ final class Conformance {
         }
     }
 
-    /** Until the program ends, the broker is restarted whenever it asks for that. */
+    /** Restarts the broker whenever the program requests it, until the program exits. */
     private static void obey(RunningProcess process, Server server) {
         int[] asked = {0};
         Await.until("the program to end", LIMIT, () -> {

@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A way into a secured broker: one line of the file that a program is given. A field that a connection does not need is
- * {@code -}.
+ * The settings of a connection to a secured broker. It is one line of the file that a program gets. An unused field is {@code -}.
  *
  * @param name a column of the table
  * @param address host and port
  * @param protocol as in {@code security.protocol}
- * @param mechanism of SASL
- * @param user who logs in
+ * @param mechanism the SASL mechanism
+ * @param user the user name
  * @param secret the password, the token for OAUTHBEARER, or the key tab for GSSAPI. Beside the key tab is {@code krb5.conf}
  * @param authority a PEM file with the certificate that the client trusts
  * @param certificate a PEM file with the client's key and certificate

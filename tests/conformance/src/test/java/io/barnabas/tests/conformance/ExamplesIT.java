@@ -170,7 +170,7 @@ class ExamplesIT {
         List<Event> orders = events(ORDERS);
         limitBatches("orders-copy", 200);
 
-        // When it is not too large any more
+        // When the size limit is raised
         try (RunningProcess copy = Example.java("OrderCopy", work).start(work, server.bootstrap())) {
             copy.awaitLine("RecordTooLargeException", LIMIT);
             limitBatches("orders-copy", 1_000_000);
@@ -239,7 +239,10 @@ class ExamplesIT {
         }
     }
 
-    /** Stops the example as Ctrl-C does. That signal itself could be ignored: a build in the background inherits this. */
+    /**
+     * Stops the example with SIGTERM once the condition holds. SIGINT is not used, because the child processes of a background
+     * build ignore it.
+     */
     private RunningProcess runUntil(Example example, Predicate<RunningProcess> condition) {
         try (RunningProcess process = example.start(work, server.bootstrap())) {
             Await.until(
@@ -249,7 +252,7 @@ class ExamplesIT {
         }
     }
 
-    /** @param condition of the records that the topic has */
+    /** @param condition is tested on the records of the topic */
     private void runUntil(Example example, String topic, Predicate<List<Event>> condition) {
         List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> new TopicPartition(topic, partition))

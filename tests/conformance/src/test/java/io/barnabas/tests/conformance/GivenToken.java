@@ -11,8 +11,8 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
 /**
- * Gives kafka-clients the token that stands in {@code sasl.jaas.config}, as applications do that have a token from somewhere.
- * The handlers that Kafka has for this do not exist in version 2.8.
+ * Passes the token in {@code sasl.jaas.config} to kafka-clients, like an application that already has a token. Kafka's own
+ * handlers for this do not exist in version 2.8.
  */
 public final class GivenToken implements AuthenticateCallbackHandler {
     private String token;

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
-/** A consumer in a group, polling on a thread of its own until it is closed, then leaving. */
+/** A consumer in a group that polls on its own thread. It leaves the group when it is closed. */
 final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Set<Integer> owned = new ConcurrentSkipListSet<>();

@@ -31,7 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What users of kafka-clients do in groups, and while the broker restarts. */
+/** Scenarios for kafka-clients: consumer groups and broker restarts. */
 final class GroupScenarios {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
@@ -63,7 +63,7 @@ final class GroupScenarios {
         return new GroupMember(consumer, topic);
     }
 
-    /** Numbers in turns to all partitions until it is closed; what was acknowledged is remembered. */
+    /** Sends numbers to all partitions round-robin until it is closed. Records which of them were acknowledged. */
     private final class Stream implements AutoCloseable {
         private final List<String> acknowledged = new CopyOnWriteArrayList<>();
         private final List<String> failures = new CopyOnWriteArrayList<>();

@@ -21,7 +21,7 @@ final class KerberosServer implements AutoCloseable {
         server.setKdcHost("localhost");
         server.setAllowUdp(false);
         server.setKdcTcpPort(Ports.free());
-        // MIT's library and this server find no common method.
+        // MIT's library and this server have no pre-authentication method in common.
         server.getKdcConfig().setBoolean(KdcConfigKey.PREAUTH_REQUIRED, false);
         server.init();
         server.start();

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a program said of itself.
+ * The results that a client program reported.
  *
- * @param program whose outcome it is
+ * @param program the client program
  * @param answers by capability: {@code ok} with or without a remark, {@code failed: why} or {@code skipped: why}
- * @param failure why the program as a whole is to be mistrusted (its exit code, its silence), or empty
- * @param transcript all it printed
+ * @param failure the reason why the whole run is invalid, such as a bad exit code or a time-out, or empty
+ * @param transcript its complete output
  * @param seconds how long it took
  */
 record Outcome(Program program, Map<String, String> answers, String failure, String transcript, long seconds) {
@@ -23,7 +23,7 @@ record Outcome(Program program, Map<String, String> answers, String failure, Str
         return failure.isEmpty() && answers.values().stream().noneMatch(answer -> answer.startsWith("failed"));
     }
 
-    /** The lines of the contract among all that was printed: an answer for each capability. */
+    /** Extracts the result of each capability from the output of a program. */
     static Map<String, String> answersIn(Iterable<String> lines, List<String> capabilities) {
         Map<String, String> answers = new LinkedHashMap<>();
         capabilities.forEach(capability -> answers.put(capability, "failed: not a word"));

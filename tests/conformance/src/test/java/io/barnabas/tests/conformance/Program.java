@@ -11,14 +11,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A client and its program: how it is started, or what is not there to start it with. The programs themselves, and the
- * contract they keep, are in {@code tests/conformance/clients}; what they need is put into {@code target/strangers} by
- * {@code scripts/conformance}, and only looked for here.
+ * The test program of a client: its command line, or the reason why it cannot run. The programs and their contract are in
+ * {@code tests/conformance/clients}. {@code scripts/conformance} installs their dependencies into {@code target/strangers}.
  *
- * @param client what the table calls it, with the version where that is known
+ * @param client the name in the table, with the version if it is known
  * @param command the command line up to the two arguments of the contract
  * @param environment variables of the process, added to the inherited ones
- * @param missing what is not installed, or empty
+ * @param missing the dependency that is not installed, or empty
  */
 record Program(String client, List<String> command, Map<String, String> environment, String missing) {
     private static final Path HOME = Installation.HOME.resolve("tests/conformance");
@@ -30,7 +29,7 @@ record Program(String client, List<String> command, Map<String, String> environm
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1");
 
-    /** Every client there is a program for, installed or not, in the order of the table. */
+    /** Returns the programs of all clients, installed or not, in the order of the table. */
     static List<Program> all() {
         List<Program> programs = new ArrayList<>();
         for (Path version : children(HOME.resolve("target/clients"))) {
@@ -75,7 +74,7 @@ record Program(String client, List<String> command, Map<String, String> environm
         return installed(client, List.of(interpreter, script), Map.of("PYTHONPATH", CLIENTS.toString()));
     }
 
-    /** The script runs from the folder it was installed into, for that is where Node looks for packages. */
+    /** The script runs from its installation folder, because Node looks for packages there. */
     private static Program node(String client, String module) {
         Path script = INSTALLED.resolve("npm").resolve(client).resolve("main.mjs");
         return installed(client, List.of("node", script.toString()), Map.of("CLIENT_MODULE", module));
@@ -92,7 +91,7 @@ record Program(String client, List<String> command, Map<String, String> environm
                 Map.of());
     }
 
-    /** {@code scripts/conformance} leaves a note with the version for each client that it could install. */
+    /** {@code scripts/conformance} writes a file with the version of each client that it installed. */
     private static Program installed(String client, List<String> command, Map<String, String> environment) {
         Path note = INSTALLED.resolve("installed").resolve(client);
         if (!Files.exists(note)) {

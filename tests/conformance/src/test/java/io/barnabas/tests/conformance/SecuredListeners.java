@@ -74,7 +74,7 @@ final class SecuredListeners implements AutoCloseable {
     }
 
     private static String address() {
-        return "localhost:" + Ports.free(); // Kerberos wants a name
+        return "localhost:" + Ports.free(); // Kerberos needs a host name
     }
 
     /** Each connection is a column of the table. */

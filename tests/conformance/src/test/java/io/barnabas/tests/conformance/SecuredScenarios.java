@@ -12,13 +12,13 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** What users of kafka-clients do with TLS and logins. */
+/** Scenarios for kafka-clients: TLS and SASL. */
 final class SecuredScenarios {
     private static final String MODULES = "org.apache.kafka.common.security.";
 
     private SecuredScenarios() {}
 
-    /** One use for each connection of the file. */
+    /** Returns one scenario for each connection in the file. */
     static Map<String, ClientMain.Use> of(Path file, String prefix) throws IOException {
         Map<String, ClientMain.Use> uses = new LinkedHashMap<>();
         for (Connection connection : Connection.read(file)) {
@@ -48,7 +48,7 @@ final class SecuredScenarios {
             settings.put("ssl.truststore.location", connection.authority());
         }
         if (!connection.certificate().equals(Connection.NONE)) {
-            // Not as a file: version 2.8 wants a password for the key of a file.
+            // The key is passed as text, because version 2.8 requires a password for a key in a file.
             String pem = Files.readString(Path.of(connection.certificate()));
             settings.put("ssl.keystore.type", "PEM");
             settings.put("ssl.keystore.key", pem);

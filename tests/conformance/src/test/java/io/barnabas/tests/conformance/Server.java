@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A ZooKeeper and one broker, ours or Apache's, on free ports with fresh folders, that can be restarted. */
+/** A ZooKeeper server and one restartable broker, ours or Apache's, on free ports and in new folders. */
 final class Server implements AutoCloseable {
-    /** What a test wants and a user would not: groups that start at once, and old records that stay. */
+    /** Settings for tests: groups start quickly, and old records are not deleted. */
     private static final List<String> SETTINGS = List.of(
             "num.partitions=3",
             "offsets.topic.replication.factor=1",
@@ -30,7 +30,7 @@ final class Server implements AutoCloseable {
     /** Apache's broker does not start while ZooKeeper holds the session of the one that was killed. */
     private static final int APACHE_STARTS = 10;
 
-    /** Whose broker it is. */
+    /** The broker implementation. */
     enum Broker {
         BARNABAS,
         APACHE
@@ -56,7 +56,7 @@ final class Server implements AutoCloseable {
 
     /**
      * @param jvmOptions more options of the broker's JVM, or empty
-     * @param preparation what happens between the start of ZooKeeper and that of the broker; it returns more settings
+     * @param preparation runs after ZooKeeper has started and before the broker starts. It returns more settings
      */
     static Server start(Broker kind, Path work, String jvmOptions, Function<LocalCluster, List<String>> preparation) {
         try {
@@ -107,7 +107,7 @@ final class Server implements AutoCloseable {
         return cluster.dataDir();
     }
 
-    /** Ends the broker, with its consent or without, and returns once it serves again. */
+    /** Stops or kills the broker, starts it again, and waits until it serves requests. */
     void restart(boolean kill) {
         if (kill) {
             broker.killHard();

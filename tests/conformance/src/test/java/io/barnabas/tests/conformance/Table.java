@@ -3,7 +3,7 @@ package io.barnabas.tests.conformance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Client x capability, and under it the reason of everything that is more than ok. */
+/** Formats the results as a table of clients and capabilities. Remarks and reasons follow below the table. */
 final class Table {
     private Table() {}
 

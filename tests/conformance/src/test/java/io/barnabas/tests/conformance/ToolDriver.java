@@ -22,10 +22,11 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.utils.Exit;
 
 /**
- * Runs Apache's tools one after the other in one JVM, which has Apache's jars on its class path: a file of command lines in,
- * a transcript out. What a tool would do to its process (exit, write, read) is caught here. Arguments: the file of commands,
- * the transcript to write, the bootstrap address that stands for {@code @}, the broker's data folder that stands for
- * {@code %}.
+ * Runs Apache's tools one after the other in one JVM, which has Apache's jars on its class path. It intercepts their exit calls
+ * and standard streams.
+ *
+ * <p>Arguments: the file of command lines, the transcript to write, the bootstrap address that replaces {@code @}, and the
+ * broker's data folder that replaces {@code %}.
  */
 final class ToolDriver {
     private static final long LIMIT_SECONDS = 40;
@@ -49,7 +50,7 @@ final class ToolDriver {
             Map.entry("kafka-dump-log", "kafka.tools.DumpLogSegments"),
             Map.entry("kafka-streams-application-reset", "org.apache.kafka.tools.StreamsResetter"));
 
-    /** Where System.out leads at the moment: tools keep the stream they find at their start, so it is one for all. */
+    /** A stream whose target can change. All tools share it as System.out, because they keep the stream that they first see. */
     private static final class Switch extends OutputStream {
         private OutputStream target = OutputStream.nullOutputStream();
 
@@ -68,7 +69,7 @@ final class ToolDriver {
         }
     }
 
-    /** Thrown where a tool would end its process. */
+    /** Thrown instead of exiting the process. */
     private static final class Ended extends Error {
         private static final long serialVersionUID = 1;
 
@@ -87,7 +88,7 @@ final class ToolDriver {
         this.err = err;
     }
 
-    /** What Exit.exit does here: its hooks run, then nothing more is heard; tools may well catch what is thrown. */
+    /** Replaces Exit.exit. Runs the tool's hooks and discards later output, because the tool may catch the thrown error. */
     private void end(int code) {
         finish(code);
         throw new Ended(code);
@@ -152,7 +153,7 @@ final class ToolDriver {
         } catch (TimeoutException e) {
             end = "--- still running after " + LIMIT_SECONDS + " s";
         }
-        // Tools catch what Exit throws here, and exit once more: not into the next one's transcript.
+        // A tool may catch the error from Exit and exit again. That must not affect the next tool's transcript.
         thread.join(TimeUnit.SECONDS.toMillis(LIMIT_SECONDS));
         List<String> transcript = new ArrayList<>(List.of("$ " + line));
         said.toString(StandardCharsets.UTF_8).lines().forEach(transcript::add);
@@ -161,7 +162,7 @@ final class ToolDriver {
         return transcript;
     }
 
-    /** A JVM of its own, for the tool that says its last words in a shutdown hook of the JVM. */
+    /** Runs a tool in its own JVM. This is for a tool that prints its last output in a JVM shutdown hook. */
     private void spawn(String[] command) {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 
-/** What users of kafka-clients do in transactions. */
+/** Scenarios for kafka-clients: transactions. */
 final class TransactionScenarios {
     private static final int RECORDS = 60;
     private static final int PARTITIONS = 3;
@@ -28,7 +28,7 @@ final class TransactionScenarios {
         this.program = program;
     }
 
-    /** Records of a topic go to another with their offsets: 20, 20 that are aborted, and the 40 that are left. */
+    /** Copies records to another topic in three transactions: 20 are committed, 20 are aborted, and the last 40 are committed. */
     void transform() throws Exception {
         String source = program.topic("transaction", 1);
         String target = program.topic("transacted", PARTITIONS);
@@ -67,7 +67,7 @@ final class TransactionScenarios {
         return producer;
     }
 
-    /** Begins a transaction with the records and the offset after them, of the group that is called as the source is. */
+    /** Begins a transaction, and sends the records and the next offset. The group has the name of the source topic. */
     private static void move(
             KafkaProducer<byte[], byte[]> producer, List<ConsumerRecord<byte[], byte[]>> records, String target) {
         producer.beginTransaction();
@@ -93,7 +93,7 @@ final class TransactionScenarios {
         expect(expected, found);
     }
 
-    /** A producer whose transactional id another has taken cannot commit. */
+    /** Checks that a producer cannot commit after another producer has taken its transactional id. */
     private void fence(String id, String target) throws Exception {
         try (KafkaProducer<byte[], byte[]> first = transactional(id)) {
             first.beginTransaction();

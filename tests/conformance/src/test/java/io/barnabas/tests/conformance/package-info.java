@@ -1,5 +1,5 @@
 /**
- * Real programs of other people against a broker started by the scripts: each does what its users do, and the answers are
- * compared. A client that is not installed is reported as skipped, by name. The examples for users run here too.
+ * Runs third-party clients against a broker that the scripts start, and compares their results. A client that is not installed is
+ * reported as skipped. The examples for users run here too.
  */
 package io.barnabas.tests.conformance;

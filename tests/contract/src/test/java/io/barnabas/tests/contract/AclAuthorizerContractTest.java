@@ -54,8 +54,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two brokers share one ZooKeeper: one with Apache's authorizer, one with ours. Each changes ACLs at random, both learn of it,
- * and both decide in the same way.
+ * Compares Apache's authorizer with ours on one ZooKeeper. Each changes ACLs at random. Both must see the changes and make the
+ * same decisions.
  */
 class AclAuthorizerContractTest {
     private static final int ROUNDS = 30;
@@ -248,7 +248,7 @@ class AclAuthorizerContractTest {
                                 filter.entry().permissionType().code())));
     }
 
-    /** Compares the filters, too. */
+    /** Waits until both authorizers have the same ACLs, then compares their results for a random filter. */
     private void awaitSameAcls() {
         AclBindingFilter filter = filter(binding());
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);

@@ -29,7 +29,7 @@ import org.apache.kafka.server.config.ClientQuotaManagerConfig;
 import org.junit.jupiter.api.Test;
 import scala.Option;
 
-/** The same clients with the same quotas wait as long as with Apache Kafka. */
+/** Checks that clients are throttled for as long as in Apache Kafka under the same quotas. */
 class ClientQuotaContractTest {
     private static final List<String> USERS = List.of("alice", "bob");
     private static final List<String> CLIENT_IDS = List.of("app", "tool", "");
@@ -39,7 +39,7 @@ class ClientQuotaContractTest {
 
     private final ManualTime time = new ManualTime();
 
-    /** Both sides take their time from here. */
+    /** The clock that both implementations use. */
     private static final class ManualTime implements Time {
         private long nowMs = 1_000_000;
 
@@ -64,7 +64,7 @@ class ClientQuotaContractTest {
         }
     }
 
-    /** A user and a client id for which a quota can be set; null for those that are not named. */
+    /** A user and a client id that can have a quota. An unspecified part is null. */
     private record Entity(String user, String clientId) {
         ConfigEntity path() {
             if (user == null) {

@@ -23,7 +23,7 @@ class ErrorCodesContractTest {
     private static final Set<ApiKeys> NOT_RANDOM =
             Set.of(ApiKeys.OFFSET_FETCH, ApiKeys.DESCRIBE_ACLS, ApiKeys.ALTER_CONFIGS);
 
-    /** Apache counts an error of the whole response for each part of it, or not at all. Ours is counted once. */
+    /** Apache counts a top-level error of these responses once for each part, or not at all. We count it once. */
     private static final Set<ApiKeys> DIFFERENT = Set.of(
             ApiKeys.LEADER_AND_ISR,
             ApiKeys.STOP_REPLICA,

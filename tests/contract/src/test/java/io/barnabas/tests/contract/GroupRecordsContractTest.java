@@ -39,7 +39,7 @@ import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** What our group coordinator writes, Apache's reads, and writes again with the same bytes; and the other way round. */
+/** Checks that Apache reads the records of our group coordinator and writes the same bytes, and vice versa. */
 class GroupRecordsContractTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final RecordSerde SERDE = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
@@ -225,7 +225,7 @@ class GroupRecordsContractTest {
         assertReadsBack(key, theirs);
     }
 
-    /** Our reader makes of Apache's bytes what our writer writes as the same bytes. */
+    /** Checks that we write the same bytes again after reading Apache's bytes. */
     private static void assertReadsBack(ByteBuffer key, byte[] theirs) {
         CoordinatorRecord read = SERDE.read(key, ByteBuffer.wrap(theirs));
         assertArrayEquals(bytes(key), bytes(SERDE.writeKey(read)));

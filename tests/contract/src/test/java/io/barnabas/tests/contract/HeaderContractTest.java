@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our headers against Kafka's, for every API and version. */
+/** Compares our headers with Kafka's for every API and version. */
 class HeaderContractTest {
     private static final String[] CLIENT_IDS = {"perf-producer-client", "", null, "\u00e4\u20ac\ud83d\ude00"};
 

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Bytes nobody honest sends: in every class and version only {@link SchemaException} may come out, and what is
- * allocated must follow from the bytes that are there, not from what they claim.
+ * Feeds malformed input to every message class and version. Only {@link SchemaException} may be thrown. Allocations must depend
+ * on the actual size of the input, not on the lengths that it declares.
  */
 class HostileInputTest {
     private static final long SEED = Long.getLong("barnabas.seed", System.nanoTime());
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 4);
     private static final long MAX_ALLOCATED_BYTES = 16L << 20;
-    /** No message takes more heap than this for a byte of input; a list of empty structs comes nearest. */
+    /** The most heap that a message may use per byte of input. A list of empty structs comes closest. */
     private static final int MAX_HEAP_PER_BYTE = 64;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -47,7 +47,7 @@ class HostileInputTest {
         HexFormat.of().parseHex("ffffffffffff"),
     };
 
-    /** A count of 131,071 elements in several forms and places; zeroes before it are empty strings and the like. */
+    /** A count of 131,071 elements in several encodings and positions. Leading zeroes are read as empty strings or similar. */
     private static final String[] STARTS = {"", "0001fffe", "808008", "00808008", "0000808008", "00000000808008"};
 
     static List<Class<?>> messages() {
@@ -86,7 +86,7 @@ class HostileInputTest {
         }
     }
 
-    /** Whether the bytes are refused; they may happen to be a message. Anything but a refusal is a failure. */
+    /** Returns whether the bytes are rejected. They may be a valid message by chance. Any other exception fails the test. */
     private static boolean read(Class<?> type, short version, byte[] bytes, long seed) {
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(bytes));
         ApiMessage message = OurMessages.create(type);
@@ -134,7 +134,7 @@ class HostileInputTest {
         try {
             message.read(reader, version);
         } catch (SchemaException e) {
-            // Just as well.
+            // A rejection is acceptable too.
         }
         long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
         assertTrue(

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.record.MemoryRecords;
 
-/** Kafka's side of the contract: its class for each of ours, its bytes, and its copy of one of our objects. */
+/** Finds Kafka's class for each of our message classes, serializes its messages, and converts our messages to Kafka's. */
 final class KafkaMessages {
     private static final List<String> PACKAGES = List.of(
             "org.apache.kafka.common.message.",
@@ -83,7 +83,7 @@ final class KafkaMessages {
         }
     }
 
-    /** An object of Kafka's that says what one of ours says. */
+    /** Converts one of our messages to Kafka's class. */
     static Message mirror(io.barnabas.common.protocol.Message ours) {
         Class<?> type = classFor(ours.getClass());
         Message mirror = (Message) Reflection.create(type);

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Our side of the contract: the list of message classes and their bytes. */
+/** Lists our message classes and serializes their messages. */
 final class OurMessages {
     private OurMessages() {}
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
 
-/** Fills our messages by chance. The same seed gives the same message. */
+/** Fills our messages with random values. The same seed gives the same message. */
 final class RandomMessages {
     private static final int FIRST_UNKNOWN_TAG = 100;
     /** Ends of the ranges of UTF-8, and halves of surrogate pairs, which become question marks. */
@@ -32,7 +32,7 @@ final class RandomMessages {
         this.random = new Random(seed);
     }
 
-    /** Fills what the version can carry, as Kafka's schema has it. */
+    /** Fills the fields that the version has according to Kafka's schema. */
     <T extends Message> T fill(T message, Schema schema) {
         Map<String, Type> fields = new HashMap<>();
         boolean tagged = collect(schema, fields);
@@ -90,7 +90,7 @@ final class RandomMessages {
         boolean structMayBeNull = type instanceof Schema
                 && (property.get(Reflection.create(message.getClass())) == null
                         || property.name().equals("ClassicMemberMetadata"));
-        // Kafka's schemas let all records be null, its classes only those of Produce and Fetch.
+        // Kafka's schemas allow null for all record fields. Its classes allow it only in Produce and Fetch.
         boolean mayNotBeNull = property.name().equals("UnalignedRecords");
         if (!mayNotBeNull && (type.isNullable() || structMayBeNull) && random.nextInt(4) == 0) {
             return null;

@@ -55,7 +55,7 @@ final class Reflection {
                 }
             }
         }
-        // The JVM gives methods in any order; a seed must give the same message each time.
+        // The JVM returns methods in any order, but a seed must always give the same message.
         properties.sort(Comparator.comparing(Property::name));
         return properties;
     }

@@ -77,7 +77,7 @@ class RequestLoggerContractTest {
         }
     }
 
-    /** A field that is new in Kafka's specifications fails here until it is known whether it is a secret. */
+    /** Fails for a new bytes field in Kafka's specifications until it is classified as secret or harmless. */
     @Test
     void shouldHideAllBytesThatAreNotKnownToBeHarmless() {
         // When
@@ -90,14 +90,14 @@ class RequestLoggerContractTest {
         // Then
         assertEquals(
                 Set.of(
-                        // Of groups: topics, partitions and what the application adds.
+                        // Group data: topics, partitions and user data.
                         "protocols.metadata",
                         "members.metadata",
                         "assignments.assignment",
                         "assignment",
                         "groups.members.memberMetadata",
                         "groups.members.memberAssignment",
-                        // Of KRaft and of client telemetry.
+                        // Fields of KRaft and of client telemetry.
                         "requestPrincipal",
                         "clientHostAddress",
                         "metrics"),

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our tables of APIs and errors against Kafka's. */
+/** Compares our tables of APIs and errors with Kafka's. */
 class TablesContractTest {
-    /** The commands and the broker print them. */
+    /** The commands and the broker print this version and commit id. */
     @Test
     void shouldNameTheReleaseThatTheyAreComparedWith() {
         assertEquals(AppInfoParser.getVersion(), AppInfo.KAFKA_VERSION);

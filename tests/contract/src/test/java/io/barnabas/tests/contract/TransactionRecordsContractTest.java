@@ -34,7 +34,7 @@ import kafka.coordinator.transaction.TxnKey;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** What our transaction coordinator writes, Apache's reads, and writes again with the same bytes. */
+/** Checks that Apache reads the records of our transaction coordinator and writes the same bytes. */
 class TransactionRecordsContractTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final long DAY_MS = 86_400_000;
@@ -174,7 +174,7 @@ class TransactionRecordsContractTest {
         if (theirs.topicPartitions().size() < 2) {
             assertArrayEquals(again, bytes(value));
         } else {
-            // Their topics come in the order of a hash table.
+            // Apache writes the topics in hash table order.
             assertEquals(again.length, value.remaining());
             assertEquals(
                     "[__consumer_offsets-49, orders-0]",

@@ -1,5 +1,5 @@
 /**
- * The wire contract: our message classes against those of the real kafka-clients 3.9.1, message by message, version by
- * version, byte by byte, and against bytes that nobody honest sends. What never enters: sockets and servers.
+ * Compares our message classes with those of kafka-clients, byte by byte for every message and version. Also tests them with
+ * malformed input. These tests use no sockets.
  */
 package io.barnabas.tests.contract;

@@ -44,7 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What our admin client does, whoever made the broker. */
+/** Scenarios for our admin client that run against both brokers. */
 abstract class AdminScenarios extends ClientLibraryFixture {
     private static final int BROKER = 0;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Offsets, records, settings, log dirs, API versions and dumped logs, as an operator asks for them. */
+/** Tests the tools for offsets, records, settings, log directories, API versions and log dumps. */
 class AdminToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -231,7 +231,7 @@ class AdminToolsIT {
             RunningProcess ours = Installation.run(work, "kafka-dump-log.sh", arguments);
             RunningProcess apaches = ApacheKafka.java("dump-log", work, "kafka.tools.DumpLogSegments", arguments);
             assertEquals(apaches.awaitExit(LIMIT), ours.awaitExit(LIMIT), ours.transcript());
-            // What Apache's process logs about itself goes to the same stream here.
+            // Apache's tool writes its own log lines to the same stream.
             assertEquals(
                     apaches.out().stream()
                             .filter(line -> !line.contains(" INFO "))

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One log directory and one ZooKeeper, served by Apache Kafka 3.9.1 and by Barnabas in turns, stopped politely and not. */
+/** Runs Apache Kafka and Barnabas alternately on one log directory and one ZooKeeper, with clean stops and with kills. */
 class ApacheInteropIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final int ROUND = 200;
-    /** For the brokers that are killed: the next one waits until their session has ended. */
+    /** A short session for brokers that are killed, because the next broker waits until it has expired. */
     private static final String SHORT_SESSION = "zookeeper.session.timeout.ms=6000";
 
     @TempDir
@@ -52,7 +52,7 @@ class ApacheInteropIT {
             writeWithEveryCodec(cluster);
             cluster.broker().killHard();
 
-            // Apache does not take over a registration; its old session must be gone first.
+            // Apache's broker does not take over a registration. The old session must expire first.
             awaitNoBroker(cluster);
             try (RunningProcess apache = ApacheKafka.startBroker(work, properties)) {
                 Events.assertHolds(cluster.bootstrap(), "orders", written);
@@ -77,7 +77,7 @@ class ApacheInteropIT {
         });
     }
 
-    /** Apache's own reader of log files accepts every file, and its index checks agree. */
+    /** Checks that Apache's DumpLogSegments accepts every log and index file. */
     private void assertDumpsClean(LocalCluster cluster) throws IOException {
         try (Stream<Path> files = Files.walk(cluster.dataDir())) {
             String logs = String.join(

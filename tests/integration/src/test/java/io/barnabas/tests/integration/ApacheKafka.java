@@ -18,8 +18,8 @@ public final class ApacheKafka {
     }
 
     /**
-     * @param prefix what stands before the command, such as the way into a network namespace
-     * @param release {@link #RELEASE}, or one that the Maven profile rolls gathers
+     * @param prefix the words before the command, for example to enter a network namespace
+     * @param release {@link #RELEASE}, or a release that the Maven profile {@code rolls} downloads
      */
     public static RunningProcess java(
             String name, Path work, List<String> prefix, String release, String mainClass, String... arguments) {

@@ -16,7 +16,7 @@ public final class Await {
         boolean holds() throws Exception;
     }
 
-    /** Returns once the condition holds; fails with {@code what} and the state after {@code limit}. */
+    /** Waits until the condition holds. After {@code limit}, fails with {@code what} and the state. */
     public static void until(String what, Duration limit, Condition condition, Supplier<String> state) {
         long deadline = System.nanoTime() + limit.toNanos();
         Exception last = null;

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Real broker processes of one cluster, with the ids 1 to N. Each is Apache's or ours and may be restarted as the other on
- * the same server.properties and the same log directories.
+ * A cluster of real broker processes with the ids 1 to N. Each broker is Apache's or ours. It can restart as the other product
+ * with the same server.properties and log directories.
  */
 public final class BrokerCluster implements AutoCloseable {
     private static final int TAIL = 60;
 
-    /** Small, fast, and three copies of everything that matters; what a test says comes after and wins. */
+    /** Defaults for a small, fast cluster with replication factor 3. The settings of a test override them. */
     private static final List<String> SETTINGS = List.of(
             "num.network.threads=2",
             "num.io.threads=2",
@@ -27,21 +27,20 @@ public final class BrokerCluster implements AutoCloseable {
             "transaction.state.log.replication.factor=3",
             "transaction.state.log.num.partitions=3",
             "group.initial.rebalance.delay.ms=0",
-            // Longer than a dead broker is waited for. When the offsets of a transaction are committed in time only at
-            // the
-            // second attempt, Apache's coordinator forgets them, and their records are processed twice.
+            // Longer than it takes to detect a dead broker. If a transaction's offset commit times out and is
+            // retried, Apache's coordinator loses the offsets. Their records are then processed twice.
             "offsets.commit.timeout.ms=30000",
             "group.min.session.timeout.ms=2000",
             "auto.create.topics.enable=false",
-            // All stopped at once, the last one finds nobody to hand its leadership to, and need not ask for long.
+            // When all brokers stop at once, the last one cannot move its leaderships. It should give up soon.
             "controlled.shutdown.retry.backoff.ms=500",
-            // Not the session's, which tests make short: a busy machine may take longer to connect at all.
+            // The default is the session timeout, which tests make short. A busy machine may need longer to connect.
             "zookeeper.connection.timeout.ms=20000",
             "log.cleaner.dedupe.buffer.size=4194304");
 
     /**
-     * A producer that sends something twice; while brokers are away, too few of them for a new topic of offsets; and
-     * ZooKeeper's client, where the network is cut.
+     * Expected errors: a producer sends a batch twice, too few brokers are alive to create the offsets topic, or a network cut
+     * disconnects the ZooKeeper client.
      */
     private static final List<String> HARMLESS = List.of(
             "Error processing append operation",
@@ -50,7 +49,7 @@ public final class BrokerCluster implements AutoCloseable {
 
     private final List<ClusterBroker> brokers;
 
-    /** Writes the files; starts nothing. */
+    /** Writes the configuration files but starts no broker. */
     public BrokerCluster(Path work, ZooKeeperEnsemble zooKeeper, int size, String... settings) {
         this(
                 work,
@@ -59,7 +58,7 @@ public final class BrokerCluster implements AutoCloseable {
                 settings);
     }
 
-    /** The same with a broker in each of the places. */
+    /** Writes the configuration files for one broker in each of the places. */
     public BrokerCluster(Path work, ZooKeeperEnsemble zooKeeper, List<Place> places, String... settings) {
         List<String> all = new ArrayList<>(SETTINGS);
         all.addAll(Arrays.asList(settings));
@@ -68,7 +67,7 @@ public final class BrokerCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Which release Apache's brokers are, from the next start on. */
+    /** Sets the release of Apache's brokers for later starts. */
     BrokerCluster withApacheRelease(String release) {
         brokers.forEach(broker -> broker.setApacheRelease(release));
         return this;
@@ -104,14 +103,14 @@ public final class BrokerCluster implements AutoCloseable {
         return brokers.stream().map(ClusterBroker::address).collect(Collectors.joining(","));
     }
 
-    /** SIGTERM to all at once, and waits for their ends. */
+    /** Sends SIGTERM to all brokers at once and waits until they exit. */
     public void terminate() {
         brokers.stream().filter(ClusterBroker::isAlive).forEach(each -> each.process()
                 .requestEnd());
         brokers.stream().filter(ClusterBroker::isAlive).forEach(ClusterBroker::terminate);
     }
 
-    /** What the brokers warned of and said last, for a failure's message. */
+    /** Returns the latest warnings and log lines of each broker, for a failure message. */
     public String state() {
         StringBuilder text = new StringBuilder();
         for (ClusterBroker broker : brokers) {
@@ -126,7 +125,7 @@ public final class BrokerCluster implements AutoCloseable {
         return text.toString();
     }
 
-    /** Our brokers have met nothing they call an error, but for what Apache's call one as well in such a life. */
+    /** Checks that our brokers logged no errors, except those that Apache's brokers also log in such tests. */
     public void assertNoErrorsOfOurs() {
         List<String> errors = brokers.stream()
                 .flatMap(broker -> broker.ourErrors().stream())
@@ -138,7 +137,7 @@ public final class BrokerCluster implements AutoCloseable {
         }
     }
 
-    /** The kinds of complaints in the brokers' logs with their numbers, digits left out, for whoever looks for causes. */
+    /** Counts the warnings and errors in the brokers' logs by message, ignoring digits. This helps to diagnose failures. */
     private String complaints() {
         Map<String, Integer> kinds = new TreeMap<>();
         for (ClusterBroker broker : brokers) {

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One ZooKeeper and one broker of either product, for tests that must come out the same against both. The broker keeps
- * its port and its data over restarts.
+ * One ZooKeeper server and one broker of either product, for tests that must pass with both. The broker keeps its port and its
+ * data across restarts.
  */
 public final class BrokerOfProduct implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** What one broker alone needs, and no waiting for members that nobody expects. */
+    /** Settings for a single broker, without the initial rebalance delay. */
     private static final List<String> SETTINGS = List.of(
             "offsets.topic.replication.factor=1",
             "offsets.topic.num.partitions=4",
@@ -36,12 +36,12 @@ public final class BrokerOfProduct implements AutoCloseable {
         this.settings = Stream.concat(SETTINGS.stream(), Stream.of(further)).toArray(String[]::new);
     }
 
-    /** @param further settings of the broker, as {@code key=value}; they win over the usual ones */
+    /** @param further broker settings as {@code key=value}, which override the defaults */
     public static BrokerOfProduct start(Product product, Path work, String... further) {
         return start(product, work, Map.of(), further);
     }
 
-    /** The same with variables of the broker's process, added to the inherited ones. */
+    /** Starts the broker with additional environment variables. */
     public static BrokerOfProduct start(
             Product product, Path work, Map<String, String> environment, String... further) {
         BrokerOfProduct started = new BrokerOfProduct(product, work, environment, further);
@@ -67,16 +67,16 @@ public final class BrokerOfProduct implements AutoCloseable {
         return cluster.dataDir();
     }
 
-    /** Stops the broker politely; clients find nobody until {@link #startBroker}. */
+    /** Stops the broker cleanly. It is unreachable until {@link #startBroker}. */
     public void stopBroker() {
         broker.terminate();
     }
 
-    /** Ends the broker at once. */
+    /** Kills the broker. */
     public void killBroker() {
         broker.killHard();
         if (product == Product.BARNABAS) {
-            // It takes over its old registration at the next start.
+            // Barnabas takes over its old registration at the next start.
             return;
         }
         Await.until("the killed broker's session ends", LIMIT, () -> {

@@ -25,9 +25,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What scenarios of our client library stand on: one broker of a product for the whole class, topics nobody else uses,
- * clients with short time-outs. A scenario class extends this and takes the product; its test class runs it twice, in a
- * nested class per product.
+ * The base of the scenarios for our client library. It provides one broker per class, unique topics, and clients with short
+ * time-outs. A scenario class extends it and takes the product as an argument. The test class has a nested class per product.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClientLibraryFixture {
@@ -73,12 +72,12 @@ abstract class ClientLibraryFixture {
         return broker.bootstrap();
     }
 
-    /** For the whole class. */
+    /** Returns the admin client that all tests of the class share. */
     Admin admin() {
         return admin;
     }
 
-    /** The settings every client needs, and more or others. */
+    /** Returns the settings that every client needs, extended or overridden by {@code more}. */
     Map<String, String> settings(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>();
         settings.put("bootstrap.servers", bootstrap());
@@ -86,7 +85,7 @@ abstract class ClientLibraryFixture {
         return settings;
     }
 
-    /** A new topic of so many partitions; its name. */
+    /** Creates a topic and returns its name. */
     String newTopic(int partitions, Map<String, String> configs) {
         String name = "scenario-" + topics.incrementAndGet();
         NewTopic topic = new NewTopic(name, partitions, (short) 1).configs(configs);
@@ -122,7 +121,7 @@ abstract class ClientLibraryFixture {
         return partitions;
     }
 
-    /** Polls until so many records have come, and fails when they do not or more come. */
+    /** Polls until {@code count} records have arrived. Fails if there are fewer or more. */
     static <K, V> List<ConsumerRecord<K, V>> poll(Consumer<K, V> consumer, int count) {
         List<ConsumerRecord<K, V>> found = new ArrayList<>();
         long deadline = System.nanoTime() + LIMIT.toNanos();
@@ -135,7 +134,7 @@ abstract class ClientLibraryFixture {
         return found;
     }
 
-    /** What the future comes to; its failure as it is. */
+    /** Waits for the result of the future. Rethrows an unchecked failure without wrapping it. */
     static <T> T get(CompletableFuture<T> future) {
         try {
             return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -3,7 +3,7 @@ package io.barnabas.tests.integration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** One set of scenarios of our client library, against Apache Kafka 3.9.1 and against Barnabas. */
+/** Runs the scenarios of our client library against Apache Kafka and against Barnabas. */
 class ClientLibraryIT {
     @Nested
     @Tag("rolls")

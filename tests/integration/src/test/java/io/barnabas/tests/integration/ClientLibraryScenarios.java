@@ -33,11 +33,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What our producer, consumer and admin client do, whoever made the broker. */
+/** Scenarios for our producer, consumer and admin client that run against both brokers. */
 abstract class ClientLibraryScenarios extends TransactionScenarios {
     private static final int PARTITIONS = 3;
     private static final long SEED = 20_261_121;
-    /** Not longer ago than records are kept. */
+    /** The base of the timestamps. It must be within the retention time. */
     private static final long START_MS = System.currentTimeMillis();
 
     ClientLibraryScenarios(Product product) {

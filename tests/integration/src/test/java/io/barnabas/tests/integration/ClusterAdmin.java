@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** Apache's admin client on a cluster: topics, who leads them, who is in sync, who is the controller. */
+/** Wraps Apache's admin client to manage topics and to query leaders, in-sync replicas and the controller. */
 public final class ClusterAdmin implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -34,7 +34,7 @@ public final class ClusterAdmin implements AutoCloseable {
         this(cluster, Map.of());
     }
 
-    /** With further settings of the client. */
+    /** Creates the client with additional settings. */
     ClusterAdmin(BrokerCluster cluster, Map<String, String> further) {
         this.cluster = cluster;
         Map<String, Object> settings = new HashMap<>(Map.of(
@@ -42,8 +42,8 @@ public final class ClusterAdmin implements AutoCloseable {
                 "request.timeout.ms", "5000",
                 "default.api.timeout.ms", "30000",
                 "reconnect.backoff.max.ms", "500",
-                // Apache answers an election it is not the controller for in a way that this client does not learn
-                // from.
+                // If an Apache broker that is not the controller answers an
+                // election, this client keeps its old metadata.
                 "metadata.max.age.ms", "500"));
         settings.putAll(further);
         this.admin = Admin.create(settings);
@@ -53,7 +53,7 @@ public final class ClusterAdmin implements AutoCloseable {
         return admin;
     }
 
-    /** Creates a topic with so many partitions and replicas; returns when every replica is in sync. */
+    /** Creates a topic and waits until all replicas are in sync. */
     public void create(String topic, int partitions, int replicas, Map<String, String> configs) {
         create(new NewTopic(topic, partitions, (short) replicas).configs(configs), replicas);
     }
@@ -71,7 +71,7 @@ public final class ClusterAdmin implements AutoCloseable {
         try {
             get(admin.createTopics(Set.of(topic)).all());
         } catch (IllegalStateException e) {
-            // A slow broker creates it after the client has lost patience and asks again.
+            // The client retries after a time-out, and a slow broker may have created the topic by then.
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
@@ -92,7 +92,7 @@ public final class ClusterAdmin implements AutoCloseable {
         return leader == null ? -1 : leader.id();
     }
 
-    /** Returns when every partition of the topic has a leader and so many replicas in sync. */
+    /** Waits until every partition of the topic has a leader and the given number of in-sync replicas. */
     public void awaitInSync(String topic, int replicas) {
         Await.until(
                 "every partition of " + topic + " has a leader and " + replicas + " replicas in sync",
@@ -140,7 +140,7 @@ public final class ClusterAdmin implements AutoCloseable {
                 cluster::state);
     }
 
-    /** Has the first replica of each partition lead, where it does not; returns when it does. */
+    /** Elects the preferred replica of each partition and waits until it is the leader. */
     public void electPreferred(String topic) {
         Map<TopicPartition, Optional<Throwable>> said = new HashMap<>();
         Await.until(
@@ -154,7 +154,7 @@ public final class ClusterAdmin implements AutoCloseable {
                             .map(info -> new TopicPartition(topic, info.partition()))
                             .collect(Collectors.toSet());
                     if (!others.isEmpty()) {
-                        // What comes of it shows in the next description: the controller may just have moved.
+                        // The controller may just have moved, so only the next description shows whether this worked.
                         said.putAll(get(admin.electLeaders(ElectionType.PREFERRED, others)
                                 .partitions()));
                     }
@@ -163,7 +163,7 @@ public final class ClusterAdmin implements AutoCloseable {
                 () -> "the last elections: " + said + "\n" + describe(topic) + "\n" + cluster.state());
     }
 
-    /** What a call of the admin client comes to. */
+    /** Waits for the result of an admin call. */
     public static <T> T get(KafkaFuture<T> future) {
         try {
             return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -174,7 +174,7 @@ public final class ClusterAdmin implements AutoCloseable {
         }
     }
 
-    /** Deletes topics; returns when they are gone from every broker's answers. */
+    /** Deletes topics and waits until they are no longer listed. */
     public void delete(Collection<String> topics) {
         get(admin.deleteTopics(topics).all());
         Await.until(

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One broker of a {@link BrokerCluster}: an id, a port, a server.properties and log directories that stay, and processes
- * of either product that come and go on them.
+ * One broker of a {@link BrokerCluster}. Its id, port, server.properties and log directories are fixed. Each of its successive
+ * processes can be of either product.
  */
 public final class ClusterBroker {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -28,7 +28,7 @@ public final class ClusterBroker {
     private final Path properties;
     private final ZooKeeperEnsemble zooKeeper;
     private final List<RunningProcess> runs = new ArrayList<>();
-    /** Those of them that are Barnabas. */
+    /** The runs that are Barnabas processes. */
     private final List<RunningProcess> ours = new ArrayList<>();
 
     private Product product;
@@ -62,7 +62,7 @@ public final class ClusterBroker {
         return place.address(port);
     }
 
-    /** Whose broker runs here now, or ran here last. */
+    /** Returns the product of the current or last process. */
     public Product product() {
         return product;
     }
@@ -87,10 +87,10 @@ public final class ClusterBroker {
         return !runs.isEmpty() && process().isAlive();
     }
 
-    /** Starts a process and does not wait for anything but the end of the registration of the process before it. */
+    /** Starts a process without waiting for its startup. For Apache's broker, first waits until the old registration is gone. */
     public void launch(Product kind, String... overrides) {
         if (kind == Product.APACHE && !runs.isEmpty()) {
-            // Apache's broker does not take over a registration; the old session must be gone first.
+            // Apache's broker does not take over a registration. The old session must expire first.
             awaitUnregistered();
         }
         product = kind;
@@ -111,7 +111,7 @@ public final class ClusterBroker {
     }
 
     private RunningProcess barnabas(List<String> arguments) {
-        // Everything to the console, as Apache's is here: one transcript per process.
+        // Log to the console, like Apache's broker here, so that each process has one transcript.
         Path log4j = ApacheKafka.log4j(work, "broker-" + id);
         return Installation.start(
                 work,
@@ -148,7 +148,7 @@ public final class ClusterBroker {
         process().killHard();
     }
 
-    /** SIGTERM, and waits for the end; returns the exit code. */
+    /** Sends SIGTERM, waits for the exit, and returns the exit code. */
     public int terminate() {
         process().requestEnd();
         return process().awaitExit(STOP_LIMIT);
@@ -164,18 +164,18 @@ public final class ClusterBroker {
         process().signal("CONT");
     }
 
-    /** What the processes said, the newest last. */
+    /** Returns the output of all processes, oldest first. */
     public String transcript() {
         return runs.stream().map(RunningProcess::transcript).collect(Collectors.joining("\n"));
     }
 
-    /** The last lines of what the last process said. */
+    /** Returns the last output lines of the latest process. */
     public String tail(int lines) {
         List<String> out = runs.isEmpty() ? List.of() : process().out();
         return String.join("\n", out.subList(Math.max(0, out.size() - lines), out.size()));
     }
 
-    /** What its processes logged at WARN and above, in order. */
+    /** Returns the lines that the processes logged at WARN and above, in order. */
     public List<String> complaints() {
         return runs.stream()
                 .flatMap(run -> run.out().stream())
@@ -183,7 +183,7 @@ public final class ClusterBroker {
                 .toList();
     }
 
-    /** What our processes here logged at ERROR, each with the beginning of its stack trace. */
+    /** Returns the ERROR lines of the Barnabas processes, each with the start of its stack trace. */
     List<String> ourErrors() {
         List<String> errors = new ArrayList<>();
         for (RunningProcess run : ours) {

@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Prints what the servers of a failed test said: {@code @RegisterExtension final ClusterLogs logs = new ClusterLogs();} */
+/** Prints the server logs of a failed test. Usage: {@code @RegisterExtension final ClusterLogs logs = new ClusterLogs();} */
 public final class ClusterLogs implements TestExecutionExceptionHandler {
     private final List<Supplier<String>> states = new ArrayList<>();
 
-    /** Remembers the cluster until the test is over, and gives it back. */
+    /** Registers the cluster for the current test and returns it. */
     public BrokerCluster of(BrokerCluster cluster) {
         states.add(cluster::state);
         return cluster;

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Many groups that commit ever higher offsets, with many commits under way at once, and note which are acknowledged. */
+/** Commits increasing offsets for many groups, with many commits in flight. Records which commits are acknowledged. */
 final class Committers implements AutoCloseable {
     private static final int IN_FLIGHT = 50;
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -61,7 +61,7 @@ final class Committers implements AutoCloseable {
                 commits + " commits are acknowledged", limit, () -> count.get() >= commits, () -> count + " so far");
     }
 
-    /** Ends, and tells the highest acknowledged offset of each group. */
+    /** Stops committing and returns the highest acknowledged offset of each group. */
     Map<String, Long> stop() {
         close();
         return Map.copyOf(acknowledged);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Console consumers in groups: they go on where one stopped, share the work, and take over from who is gone. */
+/** Tests console consumers in groups: they resume at committed offsets, share partitions, and take over from stopped members. */
 class ConsoleGroupIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SIGTERM_EXIT = 143;
@@ -148,7 +148,7 @@ class ConsoleGroupIT {
                 () -> ownedNow("pair", three).size() == 1,
                 () -> two.transcript() + three.transcript());
         assertEquals(SIGTERM_EXIT, two.terminate(), two.transcript());
-        // The member said good-bye: no session has to end first.
+        // The member has left the group, so the rebalance does not wait for a session timeout.
         long beganNs = System.nanoTime();
         awaitOwned("pair", three, Set.of("0", "1"));
         assertTrue(System.nanoTime() - beganNs < Duration.ofSeconds(20).toNanos());
@@ -165,10 +165,10 @@ class ConsoleGroupIT {
 
     private static int round;
 
-    /** Writes a record with a value of its own to each partition, and sees which of them the consumer shows. */
+    /** Writes a unique value to each partition and returns the partitions from which the consumer prints it. */
     private static Set<String> ownedNow(String topic, RunningProcess consumer) {
         String mark = "round-" + round++;
-        // "a" goes to one of two partitions, "b" to the other: by Kafka's hash.
+        // Kafka's key hash spreads these keys over both partitions.
         produce(topic, "a:" + mark + "\nb:" + mark + "\nc:" + mark + "\nd:" + mark + "\n");
         Set<String> shown = new TreeSet<>();
         long deadline = System.nanoTime() + Duration.ofSeconds(2).toNanos();

@@ -3,7 +3,7 @@ package io.barnabas.tests.integration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Our consumer in groups, against Apache Kafka 3.9.1 and against Barnabas. */
+/** Runs the group scenarios of our consumer against Apache Kafka and against Barnabas. */
 class ConsumerLibraryIT {
     @Nested
     @Tag("rolls")

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What our consumer does in groups, whoever made the broker. */
+/** Group scenarios for our consumer that run against both brokers. */
 abstract class ConsumerLibraryScenarios extends ClientLibraryFixture {
     private static final String KAFKAS = "org.apache.kafka.clients.consumer.";
 

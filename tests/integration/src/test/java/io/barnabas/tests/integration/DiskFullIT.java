@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker on a volume that fills up: it refuses records and nothing else, survives kill -9, and goes on by itself. */
+/** Tests a broker whose volume fills up. It must reject only produce requests, survive kill -9, and recover by itself. */
 class DiskFullIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MEGABYTES = 48;
@@ -121,7 +121,7 @@ class DiskFullIT {
                 admin.createTopics(Set.of(new NewTopic(topic, 1, (short) 1))).all());
     }
 
-    /** The writer goes until it is refused. */
+    /** Writes until the broker rejects records. */
     private static void fill(LocalCluster cluster, NumberedWriter writer, SmallDisk disk) throws IOException {
         writer.send(4000);
         cluster.broker().awaitLine("is full: ", LIMIT);
@@ -132,7 +132,7 @@ class DiskFullIT {
         assertEquals(0, writer.failed());
     }
 
-    /** Reading, commits of groups, new topics and deletions of records go on. */
+    /** Checks that fetches, offset commits, topic creation and record deletion still work. */
     private static void workWhileFull(LocalCluster cluster, Admin admin) {
         assertEquals(2000, Events.read(cluster.bootstrap(), "ballast").get(0).size());
         commit(cluster, 2);
@@ -153,13 +153,13 @@ class DiskFullIT {
         }
     }
 
-    /** Killed at the full point, restarted there; then with not a byte left, killed and restarted again. */
+    /** Kills the broker, fills the disk completely, and starts the broker. Then kills and starts it again. */
     private static void killAndFillUp(LocalCluster cluster, SmallDisk disk, NumberedWriter writer) throws IOException {
         cluster.broker().killHard();
         disk.fillUp(0);
         assertEquals(0, disk.usableBytes());
         cluster.startBroker(SETTINGS);
-        // Where a log starts is checkpointed now and then: what was deleted may be back after a kill.
+        // The log start offset is checkpointed periodically, so deleted records may reappear after a kill.
         assertTrue(Events.read(cluster.bootstrap(), "ballast").get(0).size() >= 1990);
         cluster.broker().killHard();
         cluster.startBroker(SETTINGS);
@@ -170,14 +170,14 @@ class DiskFullIT {
         disk.removeFilling();
     }
 
-    /** Deleting a topic is enough for the writer, which has been retrying all the time. */
+    /** Checks that the retrying writer succeeds once a topic is deleted. */
     private static void makeRoom(LocalCluster cluster, Admin admin, NumberedWriter writer) {
         ClusterAdmin.get(admin.deleteTopics(Set.of("ballast")).all());
         writer.assertAllAcknowledged(cluster.broker());
         assertHolds(cluster, 0, 4000);
     }
 
-    /** To the last byte: an append that finds no room leaves nothing behind, kill -9 included. */
+    /** Fills the disk without a reserve. A failed append must leave no partial data, even after kill -9. */
     private static void withoutReserve(LocalCluster cluster, Admin admin, NumberedWriter writer) {
         cluster.broker().terminate();
         cluster.startBroker(withoutReserve());
@@ -200,7 +200,7 @@ class DiskFullIT {
         return settings.toArray(String[]::new);
     }
 
-    /** Each record once, in the order of sending. */
+    /** Checks that the topic has each record once, in send order. */
     private static void assertHolds(LocalCluster cluster, int from, int to) {
         List<ConsumerRecord<String, String>> found =
                 Events.read(cluster.bootstrap(), "full").get(0);

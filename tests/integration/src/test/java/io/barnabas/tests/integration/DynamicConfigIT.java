@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings of brokers, changed while they run: every broker follows, of either kind, without a restart (KIP-226). */
+/** Checks that brokers of both products apply configuration changes without a restart (KIP-226). */
 class DynamicConfigIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -52,9 +52,9 @@ class DynamicConfigIT {
         }
     }
 
-    /** All brokers follow what is said to one of them. */
+    /** Checks that all brokers apply a cluster-wide change that is sent to one of them. */
     private void follow(int asked) {
-        // Waited for: right after its creation, the topic is not known to every broker that may be asked.
+        // Retry, because not every broker knows the topic right after its creation.
         awaitSend(0, "");
         awaitSend(1, "");
 
@@ -66,7 +66,7 @@ class DynamicConfigIT {
         awaitSend(1, "");
     }
 
-    /** One broker follows what is said of it alone, and says so. */
+    /** Checks that a per-broker change affects only that broker, and that the tool describes it. */
     private void followOne() {
         alter(2, "--entity-name", "1", "--add-config", "message.max.bytes=500,num.io.threads=4");
         awaitSend(0, "RecordTooLargeException");
@@ -86,7 +86,7 @@ class DynamicConfigIT {
         awaitSend(0, "");
     }
 
-    /** A listener comes and goes while the broker serves the others. */
+    /** Adds and removes a listener while the broker serves its other listeners. */
     private void followListeners() {
         String present = cluster.broker(1).address();
         String added = "127.0.0.1:" + Ports.free();
@@ -107,7 +107,7 @@ class DynamicConfigIT {
         awaitSend(1, "");
     }
 
-    /** The addresses that a client gets at this one. */
+    /** Returns the broker addresses that a client gets from this bootstrap address. */
     private static List<String> brokersAt(String address) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
             return admin.describeCluster().nodes().get(LIMIT.toSeconds(), TimeUnit.SECONDS).stream()
@@ -155,7 +155,7 @@ class DynamicConfigIT {
                 () -> "the last ended with '" + last[0] + "'\n" + cluster.state());
     }
 
-    /** Sends one record; returns the name of the exception, empty when it was taken. */
+    /** Sends one record. Returns the name of the exception, or an empty string on success. */
     private String send(int partition, int bytes) {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of(

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What scripts/drill-failover plays, and what must never happen: a living broker thrown out. */
+/** Tests the scenario of scripts/drill-failover. Also checks that a live broker is never removed from the cluster. */
 class FailoverDrillIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Sessions live much longer than this: what goes on earlier was not noticed by their end. */
+    /** Much shorter than the session timeout. A failover within this time was not caused by session expiry. */
     private static final Duration NOTICED = Duration.ofSeconds(15);
 
     private static final String SESSION = "zookeeper.session.timeout.ms=40000";
@@ -41,7 +41,7 @@ class FailoverDrillIT {
     @BeforeEach
     void start() {
         zooKeeper = ZooKeeperEnsemble.started(work, 1);
-        // Who leads at the end must not depend on when the controller happens to look for imbalance.
+        // The final leaders must not depend on the timing of the controller's imbalance check.
         cluster = logs.of(new BrokerCluster(
                         work, zooKeeper, 3, "min.insync.replicas=1", "auto.leader.rebalance.enable=false", SESSION))
                 .start(Product.BARNABAS);
@@ -117,7 +117,7 @@ class FailoverDrillIT {
 
         // When
         cluster.broker(2).pause();
-        // Time for many a look at its address: its kernel answers.
+        // Allow time for many probes of its address. The kernel of a paused process still accepts them.
         long until = System.nanoTime() + Duration.ofSeconds(5).toNanos();
         Await.until("five seconds are over", LIMIT, () -> System.nanoTime() > until);
 
@@ -169,7 +169,7 @@ class FailoverDrillIT {
         }
     }
 
-    /** Waits until kafka-topics.sh says so of these topics. */
+    /** Waits until kafka-topics.sh prints the expected descriptions of these topics. */
     private void assertDescribed(Map<String, String> expected) {
         Await.until(
                 "topics are described as " + expected,

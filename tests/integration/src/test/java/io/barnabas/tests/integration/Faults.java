@@ -3,7 +3,7 @@ package io.barnabas.tests.integration;
 import java.time.Duration;
 import java.util.Set;
 
-/** What can happen to a cluster under load. Each fault ends with the load going on and every replica in sync again. */
+/** Injects faults into a cluster under load. After each fault, waits until the load continues and all replicas are in sync. */
 final class Faults {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PROGRESS = 400;
@@ -29,7 +29,7 @@ final class Faults {
     }
 
     void killCoordinator() {
-        // The group "readers" lives in the partition that its name hashes to, as everybody counts it.
+        // The hash of the group id selects the offsets partition, as in the broker.
         int partition = ("readers".hashCode() & Integer.MAX_VALUE)
                 % admin.describe("__consumer_offsets").size();
         kill("coordinator", admin.leader("__consumer_offsets", partition));
@@ -51,7 +51,7 @@ final class Faults {
         pause("controller", admin.controller());
     }
 
-    /** Longer than the session and the time a follower may lag. */
+    /** Pauses a broker until it has left all in-sync sets. */
     private void pause(String whom, int id) {
         say("SIGSTOP of " + whom + " " + id);
         cluster.broker(id).pause();
@@ -72,7 +72,7 @@ final class Faults {
         awaitWhole();
     }
 
-    /** Each broker in turn, killed or stopped politely, waiting for no more than what makes the next one bearable. */
+    /** Kills or stops each broker in turn and restarts it. Between restarts, waits only until the replicas are in sync. */
     void restartInTurns() {
         for (ClusterBroker broker : cluster.brokers()) {
             say("restart of " + broker.id());
@@ -87,7 +87,7 @@ final class Faults {
         awaitWhole();
     }
 
-    /** What is in the page cache outlives the processes. */
+    /** Kills and restarts all brokers. Data in the page cache survives. */
     void killEverybody() {
         say("kill -9 of everybody");
         cluster.brokers().forEach(ClusterBroker::kill);
@@ -104,7 +104,7 @@ final class Faults {
         isolate("controller", admin.controller(), network, zooKeeper);
     }
 
-    /** The broker and the ZooKeeper server beside it. */
+    /** Isolates the broker and the ZooKeeper server in the same network namespace. */
     private void isolate(String whom, int id, NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
         say("isolation of " + whom + " " + id);
         network.isolate(id);
@@ -113,11 +113,11 @@ final class Faults {
         say("back on the network");
         network.rejoin(id);
         awaitWhole();
-        // The server can need longer than the broker. Without it, the next isolation would take ZooKeeper's majority.
+        // The ZooKeeper server may rejoin later than the broker. Without it, the next isolation would break the quorum.
         zooKeeper.awaitServing();
     }
 
-    /** Two brokers cannot speak to each other; both speak to ZooKeeper and to everybody else. */
+    /** Cuts each direction between a leader and a follower in turn. Both still reach ZooKeeper and all other nodes. */
     void cutFollowerFromLeader(NetworkNamespaces network) {
         int leader = admin.leader("orders", 0);
         int follower = leader % cluster.brokers().size() + 1;
@@ -137,7 +137,7 @@ final class Faults {
         broker.start(broker.product());
     }
 
-    /** No partition counts on the broker any more. */
+    /** Waits until the broker is neither a leader nor an in-sync replica of the topic. */
     private void awaitOutOfSync(int id) {
         Await.until(
                 "broker " + id + " is in no in-sync set",

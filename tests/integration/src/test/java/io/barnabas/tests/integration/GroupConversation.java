@@ -32,8 +32,8 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What a broker says to a script of requests about groups, in all their versions, right and wrong: one line for each. What
- * may differ between two runs (member ids, ports) is replaced by names in the order of appearance.
+ * Sends a fixed script of valid and invalid group requests in all versions, and records each response as one line. Values that
+ * vary between runs (member ids, ports) are replaced by names in order of appearance.
  */
 final class GroupConversation {
     private static final String TOPIC = "orders";
@@ -49,7 +49,7 @@ final class GroupConversation {
         this.port = port;
     }
 
-    /** The whole script; by label, in order. */
+    /** Runs the script and returns the responses by label, in order. */
     Map<String, String> play() {
         try (client) {
             for (int version = 0; version <= 6; version++) {

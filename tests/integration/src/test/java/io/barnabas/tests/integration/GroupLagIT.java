@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lag of a group whose partitions are on our broker, which coordinates it, and on Apache's. */
+/** Tests the lag of a group that our broker coordinates. The group reads partitions on our broker and on Apache's. */
 class GroupLagIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int RECORDS = 10;

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** A member of a group on a thread of its own: Apache's Java client, which polls, notes what it sees, and commits. */
+/** A group member that runs Apache's Java consumer on its own thread. It polls, records the values, and commits. */
 final class GroupMember implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -25,7 +25,7 @@ final class GroupMember implements AutoCloseable {
     private volatile Set<TopicPartition> owned = Set.of();
     private final Set<String> seen;
 
-    /** @param seen where all members of the group note the values they see */
+    /** @param seen collects the values that all members of the group read */
     GroupMember(String bootstrap, String group, String topic, Set<String> seen, Map<String, String> settings) {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "bootstrap.servers", bootstrap,
@@ -91,7 +91,7 @@ final class GroupMember implements AutoCloseable {
         return seen;
     }
 
-    /** Leaves the group (a static member just goes), and returns when it is done. */
+    /** Closes the consumer and waits for its thread. A static member does not leave the group. */
     @Override
     public void close() {
         closing = true;

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Members of groups, ours and Kafka's own, polled in turns by one thread. */
+/** Group members that use our consumer or Kafka's. One thread polls them in turn. */
 final class GroupMembers implements AutoCloseable {
     private static final Duration TURN = Duration.ofMillis(50);
 
@@ -28,7 +28,7 @@ final class GroupMembers implements AutoCloseable {
         void close();
     }
 
-    /** What a listener heard, oldest first. */
+    /** Records the calls of a rebalance listener, oldest first. */
     static final class Heard implements ConsumerRebalanceListener {
         private final List<String> events = new ArrayList<>();
 
@@ -47,7 +47,7 @@ final class GroupMembers implements AutoCloseable {
             events.add("lost " + partitions);
         }
 
-        /** Takes what was heard since the last time. */
+        /** Returns and clears the recorded calls. */
         List<String> take() {
             List<String> taken = List.copyOf(events);
             events.clear();
@@ -77,7 +77,7 @@ final class GroupMembers implements AutoCloseable {
         });
     }
 
-    /** A member that is Kafka's own consumer. */
+    /** Adds a member that uses Kafka's consumer. */
     void addKafkas(String name, Map<String, String> settings, String topic) {
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -113,7 +113,7 @@ final class GroupMembers implements AutoCloseable {
         return records;
     }
 
-    /** Lets all poll in turns until the condition holds. */
+    /** Polls all members in turn until the condition holds. */
     void pollUntil(String what, Await.Condition condition) {
         Await.until(
                 what,
@@ -127,7 +127,7 @@ final class GroupMembers implements AutoCloseable {
                 () -> assignments().toString());
     }
 
-    /** Lets all poll until each has so many partitions, no two the same one. */
+    /** Polls until the members have disjoint assignments of the given sizes. */
     void pollUntilShared(Integer... sizes) {
         pollUntil("shares of " + List.of(sizes), () -> {
             Set<TopicPartition> all = new TreeSet<>();

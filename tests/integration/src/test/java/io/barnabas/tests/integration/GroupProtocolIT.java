@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same requests about groups, sent to Apache Kafka 3.9.1 and to Barnabas, get the same answers, field by field, lists
- * in any order; and leave the same records in {@code __consumer_offsets}.
+ * Sends the same group requests to Apache Kafka and to Barnabas. The responses must be equal, apart from the order of lists. The
+ * records in {@code __consumer_offsets} must be equal too.
  */
 class GroupProtocolIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -34,7 +34,7 @@ class GroupProtocolIT {
     @TempDir
     Path work;
 
-    /** What a broker said, and what it wrote, partition by partition. */
+    /** The responses of a broker, and the records that it wrote to each partition. */
     private record Outcome(Map<String, String> answers, List<List<String>> records) {}
 
     @Test
@@ -110,7 +110,7 @@ class GroupProtocolIT {
         }
     }
 
-    /** As Apache's own tool shows them, without offsets, ids, times, and the sequence number that nobody looks at. */
+    /** Returns the records as Apache's tool prints them, without offsets, ids, timestamps and the unused sequence number. */
     private static List<List<String>> writtenRecords(LocalCluster cluster) {
         List<String> files = new ArrayList<>();
         for (int i = 0; i < PARTITIONS; i++) {
@@ -146,7 +146,7 @@ class GroupProtocolIT {
                 .replaceAll("sequence: -?\\d+ |^\\| offset: \\d+ ", "");
     }
 
-    /** Apache takes the offsets of a group that goes in the order of its hash map. */
+    /** Sorts adjacent tombstones, because Apache deletes the offsets of a group in hash map order. */
     private static List<String> tombstonesSorted(List<String> records) {
         List<String> sorted = new ArrayList<>(records);
         int from = 0;

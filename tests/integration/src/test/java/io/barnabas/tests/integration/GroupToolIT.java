@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kafka-consumer-groups.sh on a broker whose groups have members: Apache's own consumers. */
+/** Tests kafka-consumer-groups.sh with groups whose members are Apache's consumers. */
 class GroupToolIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Pattern MEMBER_ID = Pattern.compile("-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
@@ -44,7 +44,7 @@ class GroupToolIT {
         cluster.close();
     }
 
-    /** A consumer of a group on a thread of its own, committing all the while, until it is closed. */
+    /** A group member on its own thread. It commits periodically until it is closed. */
     private static final class Member implements AutoCloseable {
         private final Thread thread;
         private volatile boolean leaving;

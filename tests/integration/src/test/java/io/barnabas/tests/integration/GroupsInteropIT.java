@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One log directory and one ZooKeeper, served by Apache Kafka 3.9.1 and by Barnabas in turns: groups are carried over. */
+/** Runs Apache Kafka and Barnabas alternately on one log directory and one ZooKeeper. Groups must survive each switch. */
 class GroupsInteropIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -59,7 +59,7 @@ class GroupsInteropIT {
         }
     }
 
-    /** A group with a member that reads what is new and leaves, and a group that only keeps an offset. */
+    /** Uses two groups. In one, a member reads the new records and leaves. The other only stores an offset. */
     private void useGroups(LocalCluster cluster, long offset) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             admin.alterConsumerGroupOffsets("keeper", Map.of(PARTITION, new OffsetAndMetadata(offset, "note")))
@@ -89,7 +89,7 @@ class GroupsInteropIT {
         }
     }
 
-    /** Apache's own reader of the records decodes each of them. */
+    /** Checks that Apache's DumpLogSegments decodes every record of the offsets topic. */
     private void assertDecodes() throws IOException {
         try (Stream<Path> files = Files.walk(work.resolve("data"))) {
             String logs = String.join(

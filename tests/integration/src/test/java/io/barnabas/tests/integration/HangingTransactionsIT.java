@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A record of a transaction that comes when the transaction is over: refused by a verifying broker (KIP-890); without
- * verification it holds readers back until an operator finds it.
+ * Tests a transactional record that arrives after its transaction has ended. A broker with verification rejects it (KIP-890).
+ * Without verification, it blocks read_committed consumers until an operator aborts the hanging transaction.
  */
 class HangingTransactionsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -94,7 +94,7 @@ class HangingTransactionsIT {
                 .get(0);
     }
 
-    /** What the producer would have sent next, an hour ago. */
+    /** Sends the producer's next batch with a timestamp from an hour ago. */
     private Errors produceLate(int version) {
         MemoryRecords records = MemoryRecords.withTransactionalRecords(
                 Compression.NONE,

@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The checkout as a user has it: its scripts, its shipped configuration, and a folder for what they leave behind. */
+/** Runs the scripts of the checkout with the shipped configuration, as a user does. Their files go to a work folder. */
 public final class Installation {
     public static final Path HOME = home();
-    /** Starts a program of others that lives for seconds. Optimizing and verifying its code would take half of its CPU time. */
+    /**
+     * The Java command for short-lived third-party programs. Optimizing and verifying their code would take half of the CPU time.
+     */
     public static final List<String> QUICK_JAVA = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseSerialGC",
@@ -44,7 +46,7 @@ public final class Installation {
         return start(work, List.of(), environment, script, arguments);
     }
 
-    /** @param prefix what stands before the command, such as the way into a network namespace */
+    /** @param prefix the words before the command, for example to enter a network namespace */
     public static RunningProcess start(
             Path work, List<String> prefix, Map<String, String> environment, String script, String... arguments) {
         Map<String, String> all = new HashMap<>(environment);

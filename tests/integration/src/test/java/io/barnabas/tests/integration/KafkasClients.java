@@ -13,10 +13,10 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Apache's own Java clients, for checking what ours wrote and for writing what ours must read. */
+/** Uses Apache's Java clients to read records that our clients wrote, and to write records for our clients to read. */
 final class KafkasClients {
     /**
-     * A record as both families of clients know it.
+     * A record that is independent of the client library.
      *
      * @param key null for none
      * @param value null for a tombstone
@@ -26,7 +26,7 @@ final class KafkasClients {
 
     private KafkasClients() {}
 
-    /** Everything in the topic, by partition and offset. */
+    /** Returns all records of the topic, ordered by partition and offset. */
     static List<Neutral> read(String bootstrap, String topic) {
         List<Neutral> found = new ArrayList<>();
         Events.read(bootstrap, topic)
@@ -71,7 +71,7 @@ final class KafkasClients {
         }
     }
 
-    /** Where Apache's producer puts records of these keys. */
+    /** Returns the partitions that Apache's producer chooses for these keys. */
     static List<Integer> partitionsOf(String bootstrap, String topic, List<String> keys) {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         List<Integer> partitions = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * What became of every record a producer sent: per partition, the records are numbered from 0 in the order they were sent,
- * and each is under way, acknowledged at an offset, or failed, which says nothing about whether it was written.
+ * Tracks the outcome of every record that a producer sent. The records of a partition are numbered from 0 in send order. Each is
+ * in flight, acknowledged at an offset, or failed. A failed record may still have been written.
  */
 public final class Ledger {
     private static final long UNDER_WAY = -1;
@@ -20,7 +20,7 @@ public final class Ledger {
     private final List<String> failures = new ArrayList<>();
     private int acknowledged;
 
-    /** A partition's records: at the number of each, the offset it was acknowledged at, or its state. */
+    /** The acknowledged offset or the state of each record of a partition, indexed by record number. */
     private static final class Page {
         long[] offsets = new long[1024];
         int sent;
@@ -35,7 +35,7 @@ public final class Ledger {
         return pages.length;
     }
 
-    /** The number of the next record of the partition, which is under way from now. */
+    /** Returns the number of the partition's next record and marks it as in flight. */
     synchronized int next(int partition) {
         Page page = pages[partition];
         if (page.sent == page.offsets.length) {
@@ -80,8 +80,8 @@ public final class Ledger {
     }
 
     /**
-     * Compares what was sent with what the topic holds: every acknowledged record is there, once, at the offset its
-     * acknowledgement named; the order is that of sending; a record without an acknowledgement is there at most once.
+     * Compares the sent records with the topic. Every acknowledged record must occur once, at its acknowledged offset. Other
+     * records may occur at most once. All must be in send order.
      */
     public synchronized void assertHeldBy(Map<Integer, List<ConsumerRecord<String, String>>> found) {
         List<String> wrong = new ArrayList<>();

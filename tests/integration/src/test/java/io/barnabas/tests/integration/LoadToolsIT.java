@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that put load on a broker, as processes, and what they report. */
+/** Runs the load-generating tools as processes and checks their reports. */
 class LoadToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SIGTERM_EXIT = 143;
@@ -56,7 +56,7 @@ class LoadToolsIT {
         return lines.get(lines.size() - 1);
     }
 
-    /** The events' names in order, with those that follow each other counted as one. */
+    /** Returns the event names in order, without consecutive duplicates. */
     private static List<String> events(List<String> lines) {
         List<String> names = new ArrayList<>();
         for (String line : lines) {

@@ -64,8 +64,7 @@ public final class LocalCluster implements AutoCloseable {
                 "maxClientCnxns=0",
                 "admin.enableServer=false");
         zooKeeper = Installation.start(work, "zookeeper-server-start.sh", file.toString());
-        // Not by knocking at its port: ZooKeeper opens it before its data is loaded, and warns of whoever hangs up by
-        // then.
+        // Do not probe the port. ZooKeeper opens it before loading its data, and warns if a client disconnects early.
         zooKeeper.awaitLine("PrepRequestProcessor (sid:0) started", START_LIMIT);
         return zooKeeper;
     }
@@ -77,7 +76,7 @@ public final class LocalCluster implements AutoCloseable {
                 "listeners=PLAINTEXT://127.0.0.1:" + brokerPort,
                 "log.dirs=" + dataDir(),
                 "zookeeper.connect=127.0.0.1:" + zooKeeperPort,
-                // As in config/server.properties: consumers join groups, whose topic cannot have three replicas here.
+                // As in config/server.properties. The offsets topic cannot have three replicas on one broker.
                 "offsets.topic.replication.factor=1",
                 "group.initial.rebalance.delay.ms=0");
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compacted logs under load, with the broker killed in the middle of cleanings, and shared with Apache Kafka's cleaner. */
+/** Tests compaction under load, with kills during cleaning. Apache Kafka's cleaner also works on the same logs. */
 class LogCleanerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final TopicPartition FACTS = new TopicPartition("facts", 0);
@@ -45,7 +45,7 @@ class LogCleanerIT {
 
     private final long seed = System.nanoTime();
     private final Random random = new Random(seed);
-    /** Of every key the newest value; what was deleted is not in here. */
+    /** The latest value of every key that is not deleted. */
     private final Map<String, String> expected = new TreeMap<>();
 
     private int written;
@@ -93,7 +93,7 @@ class LogCleanerIT {
         };
     }
 
-    /** What Barnabas compacted, Apache's broker serves and compacts on, and the reverse. */
+    /** Checks that Apache's broker serves and compacts logs that Barnabas compacted, and vice versa. */
     private void inTurns(LocalCluster cluster) throws Exception {
         String checkpoint = Files.readString(cluster.dataDir().resolve("cleaner-offset-checkpoint"));
         assertTrue(checkpoint.contains("facts 0 "), checkpoint);
@@ -129,7 +129,7 @@ class LogCleanerIT {
         }
     }
 
-    /** Values, deletions, transactions that end either way, with every codec; and commits of a group. */
+    /** Writes values, tombstones, committed and aborted transactions with every codec. Also commits offsets of a group. */
     private void write(LocalCluster cluster) throws Exception {
         for (String codec : CODECS) {
             try (KafkaProducer<String, String> plain = producer(cluster, codec, null);
@@ -169,7 +169,7 @@ class LogCleanerIT {
         return values;
     }
 
-    /** Of which codecs leave something to be throttled. */
+    /** Returns a value that compresses poorly, so that the cleaner has enough bytes to be throttled. */
     private String value(String key) {
         return "value " + written++ + " of " + key + " " + Long.toHexString(random.nextLong())
                 + Long.toHexString(random.nextLong()) + Long.toHexString(random.nextLong())
@@ -215,7 +215,7 @@ class LogCleanerIT {
                 new StringDeserializer());
     }
 
-    /** Everything that was written before is below the first dirty offset, or in the active segment. */
+    /** Waits until the first dirty offset has reached the active segment. */
     private void awaitClean(LocalCluster cluster) {
         Await.until(
                 "the log is clean up to its active segment",
@@ -233,7 +233,7 @@ class LogCleanerIT {
                 .orElse(-1);
     }
 
-    /** A cleaning under way is what the kill is for; where the cleaner has kept up, the kill comes all the same. */
+    /** Waits briefly for a cleaning, so that the kill interrupts it. Returns anyway if the cleaner stays idle. */
     private static void awaitCleaning(LocalCluster cluster) throws IOException {
         long limit = System.nanoTime() + 4_000_000_000L;
         while (!isCleaning(cluster) && System.nanoTime() < limit) {
@@ -280,7 +280,7 @@ class LogCleanerIT {
         assertEquals(expected, found, () -> when + ", seed " + seed);
     }
 
-    /** Apache's reader of log files accepts every one: logs, indexes, transaction indexes and producer snapshots. */
+    /** Checks that Apache's DumpLogSegments accepts all logs, indexes, transaction indexes and producer snapshots. */
     private void assertDumpsClean(LocalCluster cluster) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(cluster.dataDir())) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files that a stopped cluster left: are they such as Apache's own reader accepts, and are the copies alike. */
+/** Checks the files of a stopped cluster. Apache's DumpLogSegments must accept them, and the replicas must be identical. */
 public final class LogFiles {
     static final String ALL_KINDS = "log|index|timeindex|txnindex|snapshot";
 
@@ -27,19 +27,19 @@ public final class LogFiles {
     private static final List<String> COMPLAINTS =
             List.of("isvalid: false", "Mismatches", "mismatch", "Exception", "not found", "Found timestamp", "corrupt");
 
-    /** Where a batch's length and its leader epoch stand, bytes from its beginning. */
+    /** Byte positions of the length and the leader epoch in a batch. */
     private static final int LENGTH_AT = 8;
 
     private static final int EPOCH_AT = 12;
 
     private LogFiles() {}
 
-    /** Apache's kafka-dump-log --deep-iteration accepts every log, index and snapshot file of every broker. */
+    /** Checks that Apache's kafka-dump-log --deep-iteration accepts every log, index and snapshot file of every broker. */
     public static void assertDumpsClean(Path work, BrokerCluster cluster) {
         assertDumpsClean(work, cluster, ALL_KINDS);
     }
 
-    /** The same of the files with some endings only, such as {@code log|snapshot}. */
+    /** Checks only the files with these extensions, such as {@code log|snapshot}. */
     static void assertDumpsClean(Path work, BrokerCluster cluster, String endings) {
         List<Path> files = new ArrayList<>();
         cluster.brokers().forEach(broker -> files.addAll(filesOf(broker, endings)));
@@ -77,7 +77,7 @@ public final class LogFiles {
         return text.toString();
     }
 
-    /** Not those of partitions that were deleted: nobody closed their indexes. */
+    /** Skips deleted partitions, because their indexes were not closed. */
     private static List<Path> filesOf(ClusterBroker broker, String endings) {
         try (Stream<Path> files = Files.walk(broker.dataDir())) {
             return files.filter(path -> path.toString().matches(".*-\\d+/\\d+\\.(" + endings + ")"))
@@ -88,7 +88,7 @@ public final class LogFiles {
         }
     }
 
-    /** All replicas of each of the topics' partitions hold the same bytes, and each knows the leader epochs in them. */
+    /** Checks that all replicas of each partition have the same bytes and a matching leader epoch checkpoint. */
     public static void assertReplicasAlike(BrokerCluster cluster, String... topics) {
         Map<String, Map<Integer, byte[]>> logs = new TreeMap<>();
         for (ClusterBroker broker : cluster.brokers()) {
@@ -113,7 +113,7 @@ public final class LogFiles {
         });
     }
 
-    /** The checkpoint of leader epochs names each epoch that a batch was written in, at the first such batch's offset. */
+    /** Checks that the leader epoch checkpoint has the epoch of every batch, with the offset of the epoch's first batch. */
     private static void assertEpochsKnown(Path directory, byte[] log) {
         String known = read(directory.resolve("leader-epoch-checkpoint"));
         List<String> lines = known.lines().toList();
@@ -145,7 +145,7 @@ public final class LogFiles {
         }
     }
 
-    /** The segments of a partition, one after the other. */
+    /** Returns the concatenated segments of a partition. */
     private static byte[] log(Path directory) {
         try (Stream<Path> segments = Files.list(directory)) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -162,7 +162,7 @@ public final class LogFiles {
 
     private static String read(Path file) {
         try {
-            // Apache creates this file with the log, we when there is something to say.
+            // Apache creates this file with the log. We create it with the first entry.
             return Files.exists(file) ? Files.readString(file) : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);

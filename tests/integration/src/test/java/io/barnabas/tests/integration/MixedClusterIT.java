@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Apache's brokers and ours in one cluster on one ZooKeeper: either is the controller, leads, follows, coordinates groups
- * and transactions, and is restarted as the other on the same files.
+ * Tests a cluster of Apache's brokers and ours on one ZooKeeper. Each product acts as controller, leader, follower, group
+ * coordinator and transaction coordinator. Each broker restarts as the other product on the same files.
  */
 @Tag("rolls")
 class MixedClusterIT {
@@ -37,7 +37,7 @@ class MixedClusterIT {
     private static final int PER_SECOND = 300;
     private static final int PER_SECOND_IN_TRANSACTIONS = 100;
     private static final int OFFSETS_PARTITIONS = 6;
-    /** So that each broker leads two partitions and each pair of brokers replicates in both directions. */
+    /** Each broker leads two partitions, and each pair of brokers replicates in both directions. */
     private static final List<List<Integer>> ASSIGNMENT = List.of(
             List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(1, 3, 2), List.of(2, 1, 3), List.of(3, 2, 1));
 
@@ -114,7 +114,7 @@ class MixedClusterIT {
                 awaitProgress(orders, events, groups);
                 administer();
 
-                // And each of the others becomes what it was not.
+                // Restart each of the other brokers as the other product.
                 for (int id = 2; id <= 3; id++) {
                     ClusterBroker broker = cluster.broker(id);
                     assertEquals(143, broker.terminate(), () -> "a polite stop\n" + cluster.state());
@@ -130,7 +130,7 @@ class MixedClusterIT {
         }
     }
 
-    /** A group for each broker to coordinate. */
+    /** Starts one group for each broker, with that broker as its coordinator. */
     private List<SteadyGroup> groupsOnEachCoordinator() {
         SteadyGroup maker = new SteadyGroup(cluster.bootstrap(), name(0), "orders", 1);
         List<SteadyGroup> groups = new ArrayList<>(List.of(maker));
@@ -147,7 +147,7 @@ class MixedClusterIT {
         return groups;
     }
 
-    /** The name of a group that lives in this partition of the offsets topic. */
+    /** Returns a group id that maps to this partition of the offsets topic. */
     private static String name(int partition) {
         for (int i = 0; ; i++) {
             String name = "group-" + i;
@@ -157,7 +157,7 @@ class MixedClusterIT {
         }
     }
 
-    /** What an operator does: each goes through the controller and ends in requests to all brokers. */
+    /** Runs admin operations that make the controller send requests to all brokers. */
     private void administer() {
         admin.create("moved", List.of(List.of(1, 2), List.of(2, 3)));
         Events.write(cluster.bootstrap(), "moved", 0, 200, "lz4");

@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Places with a network of their own, joined by a bridge on this machine, whose ways to each other can be cut: packets then
- * go nowhere and nobody is told, as when a cable is pulled. Needs the right to make network namespaces.
+ * Network namespaces that are joined by a bridge on this machine. The routes between them can be cut, which drops packets
+ * silently. Requires the permission to create network namespaces.
  */
 public final class NetworkNamespaces implements AutoCloseable {
     private final String name;
@@ -27,7 +27,7 @@ public final class NetworkNamespaces implements AutoCloseable {
         this.net = "10.211." + number + ".";
     }
 
-    /** Why namespaces cannot be made here, or an empty text where they can. */
+    /** Returns why namespaces cannot be created here, or an empty string if they can. */
     public static String obstacle() {
         if (!Files.exists(Path.of("/proc/self/ns/net"))) {
             return "this system has no network namespaces";
@@ -80,7 +80,7 @@ public final class NetworkNamespaces implements AutoCloseable {
                 .toList();
     }
 
-    /** Nothing comes to the place from outside any more, nor leaves it. */
+    /** Blocks all traffic to and from the place. */
     public void isolate(int place) {
         ip("link", "set", name + "v" + place, "nomaster");
     }
@@ -89,7 +89,7 @@ public final class NetworkNamespaces implements AutoCloseable {
         ip("link", "set", name + "v" + place, "master", name);
     }
 
-    /** What {@code from} sends to {@code to} vanishes; the other direction stays. */
+    /** Drops the packets from {@code from} to {@code to}. The other direction still works. */
     public void cut(int from, int to) {
         inside(from, "route", "add", "blackhole", host(to) + "/32");
     }
@@ -132,7 +132,7 @@ public final class NetworkNamespaces implements AutoCloseable {
         attempt("link", "del", name);
     }
 
-    /** What was never made cannot be taken down, and need not be. */
+    /** Runs a cleanup command and only logs a failure, because the object may never have been created. */
     private static void attempt(String... arguments) {
         try {
             ip(arguments);

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The mistakes that everybody makes once, typed as they are typed. Each gets a prompt answer that names the
- * cause and the cure, and no stack trace. {@link StartMistakesIT} has those of starting servers.
+ * Tests common mistakes of new users. Each must get a prompt message that names the cause and the fix, without a stack
+ * trace. {@link StartMistakesIT} covers mistakes in starting servers.
  */
 class NewcomerMistakesIT {
     /** The commands give up after five seconds. This limit is generous, but well below the clients' own minute. */
@@ -48,7 +48,7 @@ class NewcomerMistakesIT {
         cluster.close();
     }
 
-    /** What is typed, and what the answer must say. */
+    /** A command line and its expected output. */
     private record Mistake(String name, int exit, String input, List<String> command, List<String> says) {
         static Mistake typed(String name, int exit, String... command) {
             return new Mistake(name, exit, "", List.of(command), List.of());

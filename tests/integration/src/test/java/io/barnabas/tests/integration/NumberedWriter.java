@@ -9,7 +9,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Sends numbered records, with the number as the key, to partitions in turns: idempotent, acks=all, patient. */
+/**
+ * Sends numbered records to the partitions round-robin, with the number as the key. It is idempotent, uses acks=all, and retries
+ * for a long time.
+ */
 final class NumberedWriter implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

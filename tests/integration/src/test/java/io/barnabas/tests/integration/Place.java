@@ -3,10 +3,10 @@ package io.barnabas.tests.integration;
 import java.util.List;
 
 /**
- * Where a server process runs.
+ * The network location of a server process.
  *
- * @param host the address it listens on and is known by
- * @param prefix what stands before its command, to get there; empty for this machine's own network
+ * @param host the address that it listens on and advertises
+ * @param prefix the words before its command that enter the network namespace. Empty for the host's network
  */
 public record Place(String host, List<String> prefix) {
     public static final Place LOOPBACK = new Place("127.0.0.1", List.of());

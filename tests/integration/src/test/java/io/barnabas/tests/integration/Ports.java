@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Free ports for servers that are killed and come back. They lie below the range that the kernel takes outgoing
- * connections' ports from: while such a server is away, the connection attempts of its clients could otherwise be given
- * its port, or even connect to themselves. Each of the JVMs that run tests side by side has a part of its own.
+ * Finds free ports for servers that are killed and restarted. The ports are below the kernel's ephemeral range. Otherwise a
+ * client could get the port of a stopped server as its source port, or even connect to itself. Each parallel test JVM has its own
+ * range.
  */
 public final class Ports {
     private static final int WIDTH = 3_500;
@@ -22,12 +22,12 @@ public final class Ports {
     private static final int USUAL_FIRST = 32_768;
     private static final int TRIES = 1_000;
 
-    /** One port for two servers of a test would be free for both until they start. */
+    /** The ports that were returned already. A port looks free until its server starts, so two servers could get the same one. */
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private Ports() {}
 
-    /** A free port, which is given once only. */
+    /** Returns a free port. No port is returned twice. */
     public static int free() {
         int end = firstEphemeral() - Integer.getInteger("fork", 1) % FORKS * WIDTH;
         for (int i = 0; i < TRIES; i++) {
@@ -38,13 +38,13 @@ public final class Ports {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException e) {
-                continue; // somebody else's
+                continue; // in use
             }
         }
         throw new AssertionError("no port is free between " + (end - WIDTH) + " and " + end);
     }
 
-    /** Where the kernel's range begins; where it begins too low to leave room, any place is as good. */
+    /** Returns the start of the kernel's ephemeral range, or the usual start if too few ports are below it. */
     private static int firstEphemeral() {
         Path range = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
         try {

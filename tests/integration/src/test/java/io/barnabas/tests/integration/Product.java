@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration;
 
-/** Whose broker a test runs against. */
+/** The broker implementation that a test runs against. */
 public enum Product {
     APACHE,
     BARNABAS;

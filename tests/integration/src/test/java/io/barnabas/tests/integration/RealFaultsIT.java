@@ -15,19 +15,18 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real broker processes and a real ZooKeeper ensemble of three, hit by real faults under a steady producer
- * (idempotent, acks=all, min.insync.replicas=2) and a consumer group; in the end everything acknowledged is compared with
- * what is read.
+ * Injects faults into three broker processes and a ZooKeeper ensemble of three. A steady producer (idempotent, acks=all,
+ * min.insync.replicas=2) and a consumer group run meanwhile. At the end, the acknowledged records are compared with the topic.
  */
 class RealFaultsIT {
     private static final int PARTITIONS = 6;
     private static final int PER_SECOND = 400;
     private static final Duration SOAK = Duration.ofMinutes(Long.getLong("soak.minutes", 15));
-    /** Sessions of two seconds, and followers that fall out after three: a pause of some seconds outlasts both. */
+    /** Sessions expire after two seconds, and followers leave the in-sync set after three. A short pause exceeds both. */
     private static final String[] SETTINGS = {
         "zookeeper.session.timeout.ms=2000",
         "replica.lag.time.max.ms=3000",
-        // Where packets vanish, this is when a connection is given up for a new one.
+        // When packets are dropped, a connection is replaced after this time.
         "replica.socket.timeout.ms=3000",
         "controller.socket.timeout.ms=3000"
     };
@@ -107,17 +106,16 @@ class RealFaultsIT {
         }
     }
 
-    /** What happens to the cluster while the load goes on. */
+    /** The faults to inject under load. */
     @FunctionalInterface
     private interface Story {
         void tell(Faults faults);
     }
 
     /**
-     * Plays a story under load. Not every record is acknowledged: where packets vanish or a leader is paused, kafka-clients
-     * sends on to a new leader while older batches wait for the silent old one, and once five newer ones are written, no
-     * broker can tell the older ones, which are written as well, from records out of order. Such a record counts as one
-     * that may be there, once, in its place; there are few of them.
+     * Runs the faults under load. A few records may fail. When packets are dropped or a leader is paused, kafka-clients sends
+     * newer batches to the new leader while older ones wait for the old leader. After five newer batches, the broker rejects the
+     * retry of an older one as out of order, although it was written. Such a record may occur at most once, in send order.
      */
     private void play(BrokerCluster cluster, Story story) {
         cluster.start(Product.valueOf(System.getProperty("faults.product", "BARNABAS")));

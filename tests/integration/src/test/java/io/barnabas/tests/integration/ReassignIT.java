@@ -20,13 +20,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kafka-reassign-partitions.sh and kafka-leader-election.sh on brokers of both kinds, either of which is the controller. */
+/** Tests kafka-reassign-partitions.sh and kafka-leader-election.sh on a mixed cluster, with each product as the controller. */
 class ReassignIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PER_SECOND = 400;
     private static final int RECORDS = 3_000;
     private static final int RECORD_BYTES = 1_000;
-    /** So little that nothing gets anywhere while the test looks. */
+    /** A throttle so low that no reassignment completes during the test. */
     private static final String CRAWL = "1000";
 
     private static final String MOVED = "{\"version\":1,\"partitions\":["
@@ -54,7 +54,7 @@ class ReassignIT {
         moveAndCallOff(Product.APACHE);
     }
 
-    /** Broker 1 is the controller and leads; records go from its kind to the other, and to its own. */
+    /** Broker 1 is the controller and the leader. Replicas move from it to brokers of both products. */
     private void moveAndCallOff(Product first) {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster brokers = logs.of(new BrokerCluster(
@@ -167,7 +167,7 @@ class ReassignIT {
         admin.awaitLeader("orders", 0, 2);
     }
 
-    /** A leader's replica and a follower's go to another folder and back, under a producer that never stops. */
+    /** Moves a leader replica and a follower replica to another log directory and back, while a producer runs. */
     @Test
     void shouldMoveReplicasBetweenFoldersUnderLoad() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);

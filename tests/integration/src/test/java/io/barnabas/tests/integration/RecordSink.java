@@ -9,7 +9,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A producer of either client library, idempotent and with acks=all, patient enough to outlive an outage. */
+/** An idempotent producer of either client library with acks=all. Its time-outs are long enough for an outage. */
 interface RecordSink extends AutoCloseable {
     Map<String, String> SETTINGS = Map.of(
             "acks", "all",
@@ -21,7 +21,7 @@ interface RecordSink extends AutoCloseable {
             "reconnect.backoff.max.ms", "500",
             "metadata.max.age.ms", "5000");
 
-    /** What comes of a record: the offset, or the failure and not the offset. */
+    /** Receives the result of a send: an offset or a failure. */
     @FunctionalInterface
     interface Outcome {
         void on(long offset, Exception failure);
@@ -29,7 +29,7 @@ interface RecordSink extends AutoCloseable {
 
     void send(String topic, int partition, String key, String value, Outcome outcome);
 
-    /** Returns when every record has its outcome. */
+    /** Waits until every record is acknowledged or has failed. */
     @Override
     void close();
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker that is killed under load, most of its logs on the device already, a little not, and some of that torn. */
+/** Tests recovery after a kill under load. Most of the data is flushed, and part of the unflushed data is torn. */
 class RecoveryIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 16;
@@ -46,7 +46,7 @@ class RecoveryIT {
                 writer.assertAllAcknowledged(cluster.broker());
                 awaitRecoveryPoints(cluster, FLUSHED / PARTITIONS / 2);
 
-                // Killed in the middle of a load, with torn tails, and again before it has recovered.
+                // Kill the broker under load, damage the ends of its logs, and kill it again during recovery.
                 writer.send(1000);
                 Await.until("some are written", LIMIT, () -> writer.acknowledged() > FLUSHED + 100);
                 cluster.broker().killHard();
@@ -79,7 +79,7 @@ class RecoveryIT {
                         == PARTITIONS);
     }
 
-    /** What a crash may leave, and what must not matter: half a batch, no index, a snapshot of nothing, leftovers. */
+    /** Simulates crash damage that recovery must handle: a partial batch, a missing index, bad snapshots and a temporary file. */
     private static void damage(LocalCluster cluster) throws IOException {
         Path torn = cluster.dataDir().resolve(TOPIC + "-0");
         byte[] half = new byte[5000];
@@ -96,7 +96,7 @@ class RecoveryIT {
         }
     }
 
-    /** By system calls, from the page cache or not. */
+    /** Returns the bytes that the broker read with system calls, including reads from the page cache. */
     private static long bytesRead(RunningProcess broker) throws IOException {
         return Files.readAllLines(Path.of("/proc", Long.toString(broker.pid()), "io")).stream()
                 .filter(line -> line.startsWith("rchar: "))

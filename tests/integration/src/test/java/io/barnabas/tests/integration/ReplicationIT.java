@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a leader does for and by its followers, on three real processes: who is in sync, what acks=all means, where
- * consumers read, deletions, a log directory that fails. Holds for Apache's brokers as well (-Dreplication.product=APACHE).
+ * Tests replication on three broker processes: the in-sync set, acks=all, fetching from followers, deletions, and a failed log
+ * directory. The tests also pass with Apache's brokers (-Dreplication.product=APACHE).
  */
 class ReplicationIT {
     private static final Product PRODUCT =
@@ -49,7 +49,7 @@ class ReplicationIT {
     @RegisterExtension
     final ClusterLogs logs = new ClusterLogs();
 
-    /** Sessions far longer than the lag that is allowed: whoever falls out does so by the leader's judgement. */
+    /** The session timeout is much longer than the allowed lag, so only the leader can remove a follower from the in-sync set. */
     @Test
     void shouldLetPausedFollowersFallOutAndJoinAgain() throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
@@ -63,7 +63,7 @@ class ReplicationIT {
             cluster.start(PRODUCT);
             try (ClusterAdmin admin = new ClusterAdmin(cluster);
                     KafkaProducer<String, String> producer = producer(cluster)) {
-                // The controller has to be there to confirm what the leader proposes.
+                // The controller must keep running to confirm the leader's changes of the in-sync set.
                 int leader = admin.controller();
                 int second = leader % 3 + 1;
                 int third = second % 3 + 1;
@@ -162,7 +162,7 @@ class ReplicationIT {
                             .get(30, TimeUnit.SECONDS);
                 }
 
-                // The last directory: there is nothing left to serve.
+                // The broker exits when its last log directory fails.
                 Files.move(good, work.resolve("data-1-gone-too"));
                 assertEquals(1, cluster.broker(1).process().awaitExit(LIMIT));
                 Await.until("the others lead everything", LIMIT, () -> admin.describe("orders").values().stream()
@@ -193,7 +193,7 @@ class ReplicationIT {
                 .offset();
     }
 
-    /** Writes on: only who is behind can lag. */
+    /** Keeps writing while it waits, because a follower only lags if there are new records. */
     private static void awaitIsr(KafkaProducer<String, String> producer, ClusterAdmin admin, Set<Integer> expected) {
         Await.until(
                 "in sync are " + expected,
@@ -208,7 +208,7 @@ class ReplicationIT {
                 () -> admin.describe("orders").toString());
     }
 
-    /** Writes without retrying until the leader says that too few are in sync. */
+    /** Writes without retries until the leader returns NOT_ENOUGH_REPLICAS. */
     private static void awaitRefusal(BrokerCluster cluster) {
         Map<String, Object> once = Map.of(
                 ProducerConfig.RETRIES_CONFIG, 0,
@@ -226,7 +226,7 @@ class ReplicationIT {
         }
     }
 
-    /** Reads everything; returns the replica that the leader sent the consumer to, -1 when it served itself. */
+    /** Reads all records. Returns the preferred read replica, or -1 if the leader served the consumer. */
     private static int readFrom(BrokerCluster cluster, String rack) {
         Map<String, Object> configs = Map.of(
                 ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rude peers against a real broker with its shipped heap: it keeps serving, its memory stays bounded, and it says why. */
+/**
+ * Tests misbehaving clients against a broker with the shipped heap size. The broker must keep serving, keep its memory bounded,
+ * and log the reason.
+ */
 class RobustnessIT {
     private static final long SEED = 20261121;
     private static final long GROWTH_LIMIT_MIB = 160;
@@ -57,7 +60,7 @@ class RobustnessIT {
         }
     }
 
-    /** Sends as much as the peer takes; a peer that hangs up is within its rights. */
+    /** Sends the bytes on a new connection. The broker may close it, but must stay alive. */
     private void send(byte[] bytes) {
         try {
             OutputStream out = connect().getOutputStream();
@@ -147,7 +150,7 @@ class RobustnessIT {
     void shouldNotBufferForReadersThatDoNotRead() throws IOException {
         Events.write(cluster.bootstrap(), "orders-big", 0, 20_000, "none");
         long before = residentMib();
-        // Metadata v1 for all topics, asked for again and again, answers never read.
+        // Repeat Metadata v1 requests for all topics without reading the responses.
         ByteBuffer ask = ByteBuffer.allocate(18 * 1_000);
         while (ask.hasRemaining()) {
             ask.putInt(14)

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster of three of Apache's brokers becomes one of ours, broker by broker, and Apache's again, under producers, a
- * consumer group and transactional applications that never stop.
+ * Rolls three Apache brokers to Barnabas and back, one at a time. Producers, a consumer group and transactional applications run
+ * throughout.
  */
 @Tag("rolls")
 class RollingUpgradeIT {
@@ -40,9 +40,8 @@ class RollingUpgradeIT {
     @ParameterizedTest
     @ValueSource(strings = {"2.8.2", "3.6.2"})
     void shouldRollOlderReleasesToBarnabasAndBack(String release) {
-        // Ours at the end, since the oldest cannot list transactions. Followers of these releases index several batches
-        // as
-        // one, which Apache's own tool calls a mismatch.
+        // End with our brokers, because the oldest release cannot list transactions. Skip the indexes: followers of
+        // these releases index several batches as one, which Apache's own tool reports as a mismatch.
         roll(release, List.of(Product.BARNABAS, Product.APACHE, Product.BARNABAS), "log|txnindex|snapshot");
     }
 

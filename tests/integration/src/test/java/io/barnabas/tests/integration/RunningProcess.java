@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A process of ours with its output collected line by line. Closing it ends it. */
+/** A child process whose output is collected line by line. Closing this object ends the process. */
 public final class RunningProcess implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
 
@@ -51,7 +51,7 @@ public final class RunningProcess implements AutoCloseable {
                     }
                 }
             } catch (IOException e) {
-                // The stream ends with its process; what was read stands.
+                // The stream is closed when the process ends. Keep the lines that were read.
                 synchronized (lines) {
                     lines.add("<" + e.getMessage() + ">");
                 }
@@ -121,7 +121,7 @@ public final class RunningProcess implements AutoCloseable {
         throw new AssertionError(name + " " + what + "\n" + transcript());
     }
 
-    /** The exit code, once it ended and all its output was read. */
+    /** Waits until the process has exited and its output is read. Returns the exit code. */
     public int awaitExit(Duration limit) {
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -148,7 +148,7 @@ public final class RunningProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** Sends a signal by name, for those Java has no word for: INT, STOP, CONT. */
+    /** Sends a signal that Java has no API for, such as INT, STOP or CONT. */
     public void signal(String signal) {
         try {
             int code = new ProcessBuilder("kill", "-s", signal, Long.toString(process.pid()))
@@ -176,7 +176,7 @@ public final class RunningProcess implements AutoCloseable {
 
     /** SIGTERM, without waiting. */
     public void requestEnd() {
-        // Not Process.destroy(): that closes the pipes, and the last words would be lost.
+        // Process.destroy() would close the pipes and lose the last output.
         process.toHandle().destroy();
     }
 

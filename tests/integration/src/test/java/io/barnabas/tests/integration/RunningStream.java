@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A producer that writes numbered values, whatever happens meanwhile; at most so many are under way at a time. */
+/** A producer that writes numbered values continuously, with a limited number in flight. */
 final class RunningStream implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAX_UNDER_WAY = 5_000;
@@ -61,12 +61,12 @@ final class RunningStream implements AutoCloseable {
                 () -> "written " + written + ", failures " + failures);
     }
 
-    /** So many more than now. */
+    /** Waits until {@code more} additional records are written. */
     void awaitWrittenSinceNow(int more) {
         awaitWritten(written.get() + more);
     }
 
-    /** Ends, once everything that was sent has an outcome. */
+    /** Stops sending and waits until every record is acknowledged or has failed. */
     void stop() {
         stopped = true;
         try {

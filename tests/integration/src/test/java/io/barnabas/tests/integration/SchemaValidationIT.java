@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker asks a real schema registry about the records of a topic. Apache's broker takes its place for a while. */
+/** Tests a broker that validates records with a real schema registry. Apache's broker replaces it for part of the test. */
 class SchemaValidationIT {
     private static final String VALIDATION = "confluent.value.schema.validation=true";
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -63,7 +63,8 @@ class SchemaValidationIT {
                 assertTrue(registry.isAlive());
             }
 
-            // When: Apache's broker refuses a change of a topic that has a setting it does not know.
+            // When: Apache's broker must be able to alter the topic.
+            // It would refuse if it saw an unknown topic setting.
             roll(cluster, Product.APACHE);
             alter(cluster, "retention.ms=100000000");
             assertNull(refusal(cluster, "text".getBytes(StandardCharsets.UTF_8)));

@@ -29,9 +29,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A secured cluster of Apache's brokers becomes one of ours, broker by broker, and Apache's again: SASL_SSL with SCRAM
- * everywhere, ACLs, and a ZooKeeper server with a login and protected znodes. One user writes all the time, and another one
- * without permission tries to.
+ * Rolls a secured cluster of Apache's brokers to Barnabas and back, one at a time. The cluster uses SASL_SSL with SCRAM, ACLs,
+ * and ZooKeeper with a login and protected znodes. One user writes throughout. Another user tries to write without permission.
  */
 @Tag("rolls")
 class SecuredRollIT {
@@ -100,7 +99,7 @@ class SecuredRollIT {
         return security.client("SASL_SSL", "SCRAM-SHA-256", user);
     }
 
-    /** The listener's name stays, and its protocol is another. */
+    /** The listener keeps the name PLAINTEXT but uses SASL_SSL. */
     private static String[] settings(TestSecurity security) {
         List<String> settings = new ArrayList<>(security.brokerTls());
         settings.addAll(List.of(

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A volume of a few megabytes in memory (tmpfs), mounted where a broker keeps its data; unmounted in the end. */
+/** A tmpfs volume of a few megabytes for a broker's data. Closing it unmounts it. */
 final class SmallDisk implements AutoCloseable {
     private static final int LIMIT_S = 20;
 
@@ -18,7 +18,7 @@ final class SmallDisk implements AutoCloseable {
         this.mountPoint = mountPoint;
     }
 
-    /** Why none can be mounted here; empty when one can. */
+    /** Returns why no volume can be mounted here, or an empty string if one can. */
     static String obstacle(Path work) {
         try (SmallDisk trial = mounted(work.resolve("trial"), 1)) {
             return "";
@@ -37,7 +37,7 @@ final class SmallDisk implements AutoCloseable {
         return new SmallDisk(mountPoint);
     }
 
-    /** Writes a file of nothing until no more than so many bytes are left; with 0, not one byte more fits. */
+    /** Writes a file of zeros until at most {@code leave} bytes are free. With 0, writes until the disk is full. */
     void fillUp(long leave) throws IOException {
         byte[] zeros = new byte[4096];
         try (OutputStream out = Files.newOutputStream(filler())) {
@@ -81,7 +81,7 @@ final class SmallDisk implements AutoCloseable {
 
     @Override
     public void close() {
-        // Lazily: a process that was just killed may still hold files.
+        // Unmount lazily, because a process that was just killed may still have open files.
         run("umount", "-l", mountPoint.toString());
     }
 }

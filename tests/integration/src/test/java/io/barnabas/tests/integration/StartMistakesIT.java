@@ -21,15 +21,15 @@ import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What cannot start says in one line what is wrong and what to do, exits non-zero, and does not hang. */
+/** Checks that a server that cannot start prints the cause and the fix in one line, and exits with a non-zero code. */
 class StartMistakesIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** On disk, because many systems run no programs from memory. */
+    /** On disk, because many systems mount in-memory file systems with noexec. */
     @TempDir(factory = TempDirFactory.Standard.class)
     Path work;
 
-    /** The process ended by itself, unhappy, with the words, and showed no stack trace. */
+    /** Checks that the process exits with an error code and prints the words, without a stack trace. */
     private static void assertRefused(RunningProcess process, String... words) {
         int exit = process.awaitExit(LIMIT);
         assertNotEquals(0, exit, process.transcript());
@@ -71,7 +71,7 @@ class StartMistakesIT {
         }
     }
 
-    /** Accepts, reads a little, answers with something else, and hangs up: a web server, seen from a ZooKeeper client. */
+    /** Acts as a web server: answers each connection with an HTTP error and closes it. */
     private static void answerNothing(ServerSocket server) {
         Thread stranger = new Thread(() -> {
             while (!server.isClosed()) {
@@ -79,7 +79,7 @@ class StartMistakesIT {
                     socket.getOutputStream()
                             .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException e) {
-                    // The peer left or the test closed the server; the loop's condition tells which.
+                    // The peer disconnected, or the test closed the server. The loop condition handles both.
                     continue;
                 }
             }

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which command line the start scripts make of the environment, and of edits that container images make to the scripts. */
+/** Tests the command line that the start scripts build from the environment, also after container images have edited them. */
 class StartScriptsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String CONFIG = "server.properties";
 
-    /** On disk, because many systems run no programs from memory. */
+    /** On disk, because many systems mount in-memory file systems with noexec. */
     @TempDir(factory = TempDirFactory.Standard.class)
     Path work;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The two-step start and stop, and what survives them. */
+/** Tests starting and stopping ZooKeeper and the broker, and the state that survives a restart. */
 class StartStopIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -121,7 +121,7 @@ class StartStopIT {
             for (String path : List.of("/config", "/config/brokers")) {
                 Installation.run(work, "zookeeper-shell.sh", zooKeeper, "create", path);
             }
-            // As kafka-configs --entity-type brokers --entity-default of a running Apache broker leaves it.
+            // Apache's broker stores this for kafka-configs --entity-type brokers --entity-default.
             String stored = "{\"version\":1,\"config\":{\"message.max.bytes\":\"2000\"}}";
             Installation.run(work, "zookeeper-shell.sh", zooKeeper, "create", "/config/brokers/<default>", stored);
 

@@ -156,7 +156,7 @@ public final class SteadyGroup implements AutoCloseable {
         }
     }
 
-    /** Returns when so many more records than now were processed, by whichever member. */
+    /** Waits until the members together have processed {@code records} more records. */
     public void awaitMore(int records, BrokerCluster cluster) {
         int goal = processedCount() + records;
         Await.until(
@@ -167,7 +167,7 @@ public final class SteadyGroup implements AutoCloseable {
         throwIfWrong();
     }
 
-    /** Returns when every acknowledged record was processed, and the group's members left. */
+    /** Waits until every acknowledged record is processed, then closes the members. */
     public void finish(Ledger ledger, BrokerCluster cluster) {
         Await.until(
                 group + " processes every record",

@@ -3,10 +3,7 @@ package io.barnabas.tests.integration;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Sends numbered records to all partitions of a topic in turns, at a steady rate, whatever happens meanwhile, and keeps a
- * {@link Ledger} of them.
- */
+/** Sends numbered records to all partitions of a topic round-robin, at a steady rate. Tracks them in a {@link Ledger}. */
 public final class SteadyProducer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(150);
     private static final int KEYS = 10;
@@ -22,9 +19,9 @@ public final class SteadyProducer implements AutoCloseable {
     private volatile long longestPause;
 
     /**
-     * Starts at once; closes the sink.
+     * Starts sending at once. This producer closes the sink.
      *
-     * @param perSecond records a second over all partitions
+     * @param perSecond records per second over all partitions
      */
     SteadyProducer(RecordSink sink, String topic, int partitions, int perSecond) {
         this.sink = sink;
@@ -80,7 +77,7 @@ public final class SteadyProducer implements AutoCloseable {
         return Duration.ofNanos(longestPause);
     }
 
-    /** Returns when so many more records than now are acknowledged. */
+    /** Waits until {@code records} more records are acknowledged. */
     public void awaitMore(int records, BrokerCluster cluster) {
         int goal = ledger.acknowledged() + records;
         Await.until(
@@ -91,7 +88,7 @@ public final class SteadyProducer implements AutoCloseable {
         throwIfFailed();
     }
 
-    /** Sends no more, and returns when everything sent has its outcome. */
+    /** Stops sending and waits until every record is acknowledged or has failed. */
     public Ledger finish() {
         stopping = true;
         join();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drills people learn Kafka by, typed as they type them. */
+/** Runs the command lines of common Kafka tutorials. */
 class ToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What our transactional producer, our read_committed consumer and our admin client do, whoever made the broker. */
+/** Scenarios for our transactional producer, read_committed consumer and admin client that run against both brokers. */
 abstract class TransactionScenarios extends AdminScenarios {
     TransactionScenarios(Product product) {
         super(product);
@@ -187,7 +187,7 @@ abstract class TransactionScenarios extends AdminScenarios {
         int aborts = 0;
         int next = 0;
         while (next < count) {
-            // An aborted round is done anew by another member, from what the group has committed.
+            // A new member repeats an aborted round from the group's committed offsets.
             boolean abort = aborts < 2;
             try (Consumer<String, String> consumer = consumer(reading);
                     Producer<String, String> producer = transactional(source, Map.of())) {
@@ -201,7 +201,9 @@ abstract class TransactionScenarios extends AdminScenarios {
         assertEquals(count, offsets.get(new TopicPartition(source, 0)).offset());
     }
 
-    /** Copies from where the group stands up to an offset; the last transaction is aborted if wanted. Returns how far it is. */
+    /**
+     * Copies records from the committed offset up to {@code upTo}, and can abort the last transaction. Returns the next offset.
+     */
     private static int transform(
             Consumer<String, String> consumer,
             Producer<String, String> producer,

@@ -28,9 +28,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker of Apache's and one of ours lead {@code __consumer_offsets} and {@code __transaction_state} in turns, while
- * Apache's producers commit offsets in transactions: each finds what the other wrote as it would its own, transactions that
- * are open included, and ends them.
+ * An Apache broker and ours alternately lead {@code __consumer_offsets} and {@code __transaction_state}. Apache's producers
+ * commit offsets in transactions meanwhile. Each broker must load the other's records and complete its open transactions.
  */
 class TransactionalOffsetsInteropIT {
     private static final int APACHE = 1;
@@ -90,7 +89,7 @@ class TransactionalOffsetsInteropIT {
             } finally {
                 producers.values().forEach(producer -> producer.close(Duration.ofSeconds(5)));
             }
-            // What ends a transaction or a membership is told before the follower has it.
+            // The last records of a transaction or a membership may reach the follower after the client's response.
             Await.until("the follower has everything", Duration.ofSeconds(20), this::replicasAreAlike);
             cluster.terminate();
             cluster.assertNoErrorsOfOurs();
@@ -120,7 +119,7 @@ class TransactionalOffsetsInteropIT {
         }
     }
 
-    /** Every kind of commit; transactions of two producers stay open. */
+    /** Makes every kind of offset commit, and leaves the transactions of two producers open. */
     private void commitAndLeaveOpen(KafkaConsumer<byte[], byte[]> member) {
         transaction("done", COMMITTED, new ConsumerGroupMetadata(GROUP)).commitTransaction();
         expected.put(COMMITTED, next);
@@ -149,7 +148,7 @@ class TransactionalOffsetsInteropIT {
         assertOpen();
     }
 
-    /** By whoever leads now, and did not when they were begun. */
+    /** Ends the open transactions on the new leader. They began on the other broker. */
     private void endWhatWasOpen() {
         assertOpen();
         producers.get("open").commitTransaction();
@@ -158,7 +157,9 @@ class TransactionalOffsetsInteropIT {
         awaitStable(GROUP, expected);
     }
 
-    /** What open transactions may change is left out of an answer that is to be stable, and told in any other. */
+    /**
+     * Checks that a stable offset fetch omits partitions with pending transactional offsets, and that a normal fetch has them.
+     */
     private void assertOpen() {
         Map<TopicPartition, Long> settled = new HashMap<>(expected);
         settled.keySet().removeAll(List.of(OPEN, OVERTAKEN, GIVEN_UP));
@@ -166,7 +167,7 @@ class TransactionalOffsetsInteropIT {
         assertEquals(byName(expected), byName(committed(GROUP, false)));
     }
 
-    /** A transaction's end is told before its markers are written. */
+    /** Waits for the offsets, because the coordinator confirms the end of a transaction before it writes the markers. */
     private void awaitStable(String group, Map<TopicPartition, Long> offsets) {
         Await.until(
                 group + " has " + offsets,
@@ -181,7 +182,7 @@ class TransactionalOffsetsInteropIT {
         return named;
     }
 
-    /** @param stable whether to insist on offsets that no open transaction may change */
+    /** @param stable whether to require offsets that no open transaction can change */
     private Map<TopicPartition, Long> committed(String group, boolean stable) {
         ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
         Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -192,7 +193,7 @@ class TransactionalOffsetsInteropIT {
         return offsets;
     }
 
-    /** The producer's transaction, begun if it is not, with one more offset. */
+    /** Adds an offset to the producer's transaction, and begins the transaction if necessary. */
     private KafkaProducer<byte[], byte[]> transaction(
             String transactionalId, TopicPartition partition, ConsumerGroupMetadata group) {
         KafkaProducer<byte[], byte[]> producer = producers.computeIfAbsent(transactionalId, this::newProducer);

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Messages as text, to be compared without regard to the order of their lists. */
+/** Normalizes the text of messages, so that a comparison ignores the order of lists. */
 public final class Unordered {
     private Unordered() {}
 
-    /** The same with the elements of each list sorted: Apache's order is that of its hash maps. */
+    /** Sorts the elements of each list, because Apache returns them in hash map order. */
     public static String of(String text) {
         StringBuilder out = new StringBuilder();
         int at = 0;

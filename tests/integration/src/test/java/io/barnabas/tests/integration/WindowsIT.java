@@ -25,7 +25,7 @@ class WindowsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String STARTED = "started (kafka.server.KafkaServer)";
 
-    /** On disk, because many systems run no programs from memory. */
+    /** On disk, because many systems mount in-memory file systems with noexec. */
     @TempDir(factory = TempDirFactory.Standard.class)
     Path folder;
 
@@ -145,7 +145,7 @@ class WindowsIT {
         assertTrue(load.said("10000 records sent"), load.transcript());
     }
 
-    /** Commands on Linux, because each start in Wine takes seconds. */
+    /** Runs a tool on Linux, because each start in Wine takes seconds. */
     private void tool(String name, String... arguments) {
         String[] all = Stream.concat(Stream.of("--bootstrap-server", address), Stream.of(arguments))
                 .toArray(String[]::new);

@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/** Sends requests as they are given, in any version, and reads the answers: Apache's message classes on a bare socket. */
+/** Sends requests of any version unchanged and reads the responses. It uses Apache's message classes on a plain socket. */
 public final class WireClient implements AutoCloseable {
     private static final int LIMIT_MS = 30_000;
 

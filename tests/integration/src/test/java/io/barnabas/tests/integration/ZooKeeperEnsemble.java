@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One real ZooKeeper server process, or an ensemble of several. Its ticks are short, so that sessions of a second are
- * granted and a new leader is found within moments.
+ * One ZooKeeper server process, or an ensemble of several. The tick time is short, to allow sessions of one second and fast
+ * leader elections.
  */
 public final class ZooKeeperEnsemble implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -25,7 +25,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     private final Path work;
     private final List<Member> members;
 
-    /** A server and how its files and ports are called; ids count from 1. */
+    /** A server with its ports and processes. Ids start at 1. */
     private static final class Member {
         final int id;
         final Place place;
@@ -68,13 +68,13 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts so many servers at once on loopback; returns when all of them serve. */
+    /** Starts the servers on loopback and waits until all of them serve requests. */
     public static ZooKeeperEnsemble started(Path work, int servers) {
         return started(
                 work, IntStream.range(0, servers).mapToObj(i -> Place.LOOPBACK).toList());
     }
 
-    /** The same with a server in each of the places. */
+    /** Starts one server in each of the places. */
     public static ZooKeeperEnsemble started(Path work, List<Place> places) {
         ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, places);
         try {
@@ -87,7 +87,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         }
     }
 
-    /** What {@code zookeeper.connect} says. */
+    /** Returns the value for {@code zookeeper.connect}. */
     public String connect() {
         return members.stream()
                 .map(member -> member.place.address(member.clientPort))
@@ -119,7 +119,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
                 "admin.enableServer=false",
                 "tickTime=400",
                 "maxSessionTimeout=60000",
-                // What it writes is not lost by killing processes, only by killing machines.
+                // Tests only kill processes, so unsynced writes are not lost.
                 "forceSync=no"));
         if (members.size() > 1) {
             lines.add("initLimit=20");
@@ -154,7 +154,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
                 this::transcript);
     }
 
-    /** The id of the server that leads, of those that answer; the only one where there is one. */
+    /** Returns the id of the leader, or of the standalone server. */
     public int leader() {
         return members.stream()
                 .filter(member -> List.of("leader", "standalone").contains(member.mode()))
@@ -182,7 +182,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         return members.get(id - 1);
     }
 
-    /** What the ZooKeeper shell prints for a command such as {@code get /controller}; its last line is the answer. */
+    /** Returns the output of the ZooKeeper shell for a command such as {@code get /controller}. The last line is the result. */
     public List<String> shell(String... command) {
         List<String> arguments = new ArrayList<>(List.of(connect()));
         arguments.addAll(List.of(command));
@@ -199,7 +199,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
     @Override
     public void close() {
-        // All at once: one after the other they would elect again each time.
+        // Kill all servers at once. Otherwise each stop could cause an election.
         members.forEach(member -> member.runs.forEach(RunningProcess::abandon));
         members.forEach(member -> member.runs.forEach(RunningProcess::close));
     }

@@ -1,5 +1,5 @@
 /**
- * Tests on real processes: the scripts a user runs, real ZooKeeper, Apache's broker and clients beside ours. Every wait is
- * on a condition with a deadline; every process started here is stopped here, by its handle.
+ * Tests with real processes: the user's scripts, ZooKeeper, and both Apache's and our brokers and clients. Every wait has a
+ * condition and a deadline. Each test stops the processes that it started by their handles.
  */
 package io.barnabas.tests.integration;

@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 
-/** Messages to bytes and back, by the production codec. */
+/** Encodes and decodes messages with the production codec. */
 public final class Codec {
     private static final int MAX_ELEMENTS = 10_000_000;
 

@@ -20,27 +20,27 @@ public interface Hooks {
         return Map.of();
     }
 
-    /** What a broker sees of a log. */
+    /** Wraps a log of a broker. */
     default PartitionLog log(int brokerId, SimLog log) {
         return log;
     }
 
-    /** How a broker's cleaner compacts a log; see {@link SimLog#compact}. */
+    /** Compacts a log of a broker. See {@link SimLog#compact}. */
     default boolean compact(int brokerId, SimLog log, CleaningRun run, int newest) {
         return log.compact(run, newest);
     }
 
-    /** What a broker sees of ZooKeeper. */
+    /** Wraps a broker's access to ZooKeeper. */
     default MetadataStore store(int brokerId, MetadataStore store) {
         return store;
     }
 
-    /** What a broker sends to another. */
+    /** Wraps the link from one broker to another. */
     default BrokerLink link(int brokerId, int to, BrokerLink link) {
         return link;
     }
 
-    /** What a broker does with requests. */
+    /** Wraps the request handlers of a broker. */
     default RequestHandlers handlers(int brokerId, RequestHandlers handlers) {
         return handlers;
     }

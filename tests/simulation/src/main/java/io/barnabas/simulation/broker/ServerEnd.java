@@ -268,7 +268,7 @@ public final class ServerEnd implements SimConnection.End {
 
         @Override
         public void releaseRequest() {
-            // The garbage collector sees to it.
+            // The garbage collector frees the request.
         }
     }
 }

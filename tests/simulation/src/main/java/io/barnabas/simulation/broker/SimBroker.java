@@ -42,7 +42,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** A machine that runs the production broker, again and again. Its disk outlives the processes. */
+/** A simulated machine that runs the production broker. Its disk survives restarts of the broker. */
 public final class SimBroker {
     private static final String LISTENER = "PLAINTEXT";
     private static final int PORT = 9092;
@@ -67,7 +67,7 @@ public final class SimBroker {
     /** Connections from before the registration. */
     private final List<ServerEnd> early = new ArrayList<>();
 
-    /** @param settings of server.properties, apart from who it is */
+    /** @param settings the content of server.properties, without the broker's id, addresses and directories */
     public SimBroker(int id, SimNetwork network, SimZooKeeper zooKeeper, Map<String, String> settings, Hooks hooks) {
         this.id = id;
         this.network = network;
@@ -110,7 +110,7 @@ public final class SimBroker {
         return process;
     }
 
-    /** Of the present registration. */
+    /** Returns the epoch of the current registration. */
     public long brokerEpoch() {
         return coordination.brokerEpoch();
     }
@@ -138,12 +138,12 @@ public final class SimBroker {
         return process != null && process.isAlive();
     }
 
-    /** Alive, not stopped, registered once: in a state to do something. */
+    /** Returns whether the process is alive, is not paused, and has completed its first registration. */
     public boolean isServing() {
         return isAlive() && !process.isPaused() && serving;
     }
 
-    /** A new process on what the last one left behind. */
+    /** Starts a new process on the existing disk. */
     public void start() {
         if (isAlive()) {
             return;
@@ -193,7 +193,7 @@ public final class SimBroker {
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
-                // Changes of role wait for a partition's events, and here both have the same thread.
+                // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
         return new BrokerPorts(
                 coordination,
@@ -267,7 +267,7 @@ public final class SimBroker {
         };
     }
 
-    /** kill -9: what the process had written is in the kernel's memory still. */
+    /** Simulates kill -9. Written data survives in the page cache. */
     public void kill() {
         process.end();
     }

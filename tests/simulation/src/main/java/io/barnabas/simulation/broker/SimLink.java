@@ -120,7 +120,7 @@ public final class SimLink implements BrokerLink {
         });
     }
 
-    /** Ends the connection: nothing that waits will be answered. */
+    /** Closes the connection and fails all pending requests. */
     private void drop(LinkException.Cause cause) {
         attempt++;
         connecting = false;

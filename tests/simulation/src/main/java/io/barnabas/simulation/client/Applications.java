@@ -5,14 +5,14 @@ import io.barnabas.simulation.world.SimNetwork;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** Makes the applications of a story. */
+/** Creates the applications of a scenario. */
 public final class Applications {
     private final SimNetwork network;
     private final IntSupplier nodes;
     private final List<Integer> brokers;
     private final Witnesses witnesses;
 
-    /** @param nodes gives machines for clients */
+    /** @param nodes supplies the node ids for clients */
     public Applications(SimNetwork network, IntSupplier nodes, List<Integer> brokers, Witnesses witnesses) {
         this.network = network;
         this.nodes = nodes;
@@ -20,7 +20,7 @@ public final class Applications {
         this.witnesses = witnesses;
     }
 
-    /** Writes to these partitions in transactions of its own. */
+    /** Creates an application that writes to these partitions in transactions. */
     public SimApplication transfers(String name, List<TopicPartition> partitions, int paceMs) {
         TransactionalClient.Place place = place();
         return new SimApplication(
@@ -29,7 +29,7 @@ public final class Applications {
                 (life, onFatal) -> new SimTransfers(place, life, name, partitions, paceMs, witnesses, onFatal));
     }
 
-    /** One of those who turn inputs into outputs. */
+    /** Creates an application that turns inputs into outputs. */
     public SimApplication processor(
             String name, String group, List<TopicPartition> inputs, List<TopicPartition> outputs, int paceMs) {
         TransactionalClient.Place place = place();
@@ -38,7 +38,7 @@ public final class Applications {
                 name, network.queue(), (life, onFatal) -> new SimProcessor(place, life, name, job, witnesses, onFatal));
     }
 
-    /** Reads these partitions from their beginning, and only what is committed. */
+    /** Creates a read_committed reader that reads these partitions from the beginning. */
     public SimAudience audience(String name, List<TopicPartition> partitions) {
         return new SimAudience(place(), name, partitions, witnesses);
     }

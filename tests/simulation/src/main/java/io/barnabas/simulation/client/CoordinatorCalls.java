@@ -6,7 +6,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import java.util.function.Consumer;
 
-/** Requests to the coordinator of a group or of a transactional id: found again when lost, repeated until answered. */
+/** Sends requests to a group or transaction coordinator. It finds the coordinator again after a failure, and retries. */
 final class CoordinatorCalls {
     static final byte GROUP = 0;
     static final byte TRANSACTION = 1;
@@ -28,7 +28,7 @@ final class CoordinatorCalls {
         coordinator = -1;
     }
 
-    /** Retries it until a coordinator answers. */
+    /** Sends the request and retries until a coordinator responds. */
     <T extends ApiMessage> void call(ApiMessage request, int version, Consumer<T> then) {
         Runnable again = () -> client.later(BACKOFF_MS, () -> call(request, version, then));
         if (coordinator < 0) {

@@ -37,7 +37,7 @@ final class Membership {
         /** Whether it has finished the work on its old partitions and may rejoin. */
         boolean mayJoin();
 
-        /** What it was given is not its own any more. */
+        /** The member has lost its assigned partitions. */
         void onRevoked();
     }
 
@@ -54,12 +54,12 @@ final class Membership {
     private int coordinator = -1;
     private String memberId = "";
     private int generation = -1;
-    /** Moves with every new attempt to be a member: what belongs to an older one is ignored. */
+    /** Increases with every attempt to join. Responses to older attempts are ignored. */
     private int attempt;
 
     /**
      * @param all the partitions that the members share
-     * @param timeoutMs after which silence a member is expelled, and how long a rebalance waits for it
+     * @param timeoutMs the session timeout and the rebalance timeout
      */
     Membership(
             SimClient client, String group, List<TopicPartition> all, int timeoutMs, Witness witness, Member member) {
@@ -119,7 +119,7 @@ final class Membership {
         }
     }
 
-    /** What to do when the coordinator does not answer. */
+    /** Returns the action for a request that the coordinator does not answer. */
     Runnable lost(int ofAttempt) {
         return () -> {
             if (ofAttempt == attempt) {
@@ -165,7 +165,7 @@ final class Membership {
         this.<JoinGroupResponseData>sendLong(request, 7, response -> onJoined(ofAttempt, response), lost(ofAttempt));
     }
 
-    /** A join waits for others: longer than other requests may. */
+    /** Sends a request with a longer time-out, because a join waits for the other members. */
     private <T extends io.barnabas.common.protocol.ApiMessage> void sendLong(
             io.barnabas.common.protocol.ApiMessage request,
             int version,
@@ -234,7 +234,7 @@ final class Membership {
             case UNKNOWN_MEMBER_ID -> memberId = "";
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE -> coordinator = -1;
             default -> {
-                // A rebalance, a coordinator that is loading: once more.
+                // Retry after other errors, such as a rebalance or a loading coordinator.
             }
         }
         restart(ofAttempt);

@@ -20,8 +20,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An administrator: makes topics, and while faults strike makes and deletes others, and moves replicas between brokers. Not
- * every move is let end.
+ * An admin client that creates the topics. During the faults, it also creates and deletes other topics and reassigns replicas. It
+ * cancels some reassignments.
  */
 public final class SimAdmin extends SimClient {
     private static final int VERSION_CREATE = 7;
@@ -40,7 +40,7 @@ public final class SimAdmin extends SimClient {
         this.brokers = List.copyOf(brokers);
     }
 
-    /** These partitions are moved about from now on. */
+    /** Adds the partitions of the topic to those that are reassigned at random. */
     public void move(String topic, int partitions) {
         for (int i = 0; i < partitions; i++) {
             movable.add(new TopicPartition(topic, i));
@@ -115,7 +115,7 @@ public final class SimAdmin extends SimClient {
         });
     }
 
-    /** Begins to be busy. */
+    /** Starts the random admin operations. */
     public void start() {
         stopped = false;
         busy();

@@ -108,7 +108,7 @@ public final class SimApplication {
         }
     }
 
-    /** Begins no transaction any more; what is open is ended. */
+    /** Stops beginning transactions. Open transactions are still completed. */
     public void stop() {
         stopping = true;
         lives.forEach(TransactionalClient::stop);
@@ -119,7 +119,7 @@ public final class SimApplication {
         return lives.stream().allMatch(TransactionalClient::isIdle);
     }
 
-    /** What is being done, to be shown. */
+    /** Describes the current activity, for failure messages. */
     public String state() {
         return name + ": "
                 + lives.stream()

@@ -52,7 +52,7 @@ abstract class SimClient {
         return brokers.get(queue.random().nextInt(brokers.size()));
     }
 
-    /** Sends a request; exactly one of the two is called. */
+    /** Sends a request. Exactly one of the two callbacks is called. */
     <T extends ApiMessage> void send(int broker, ApiMessage request, int version, Consumer<T> then, Runnable failed) {
         send(broker, request, version, TIMEOUT_MS, then, failed);
     }
@@ -74,7 +74,7 @@ abstract class SimClient {
         });
     }
 
-    /** Asks some broker who leads the partitions of these topics. */
+    /** Asks any broker for the partition leaders of these topics. */
     void refreshMetadata(List<String> topics, Runnable then) {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false);
         topics.forEach(topic -> request.topics().add(new MetadataRequestTopic().setName(topic)));

@@ -26,7 +26,7 @@ public final class SimLoad extends SimClient {
         PRODUCE(9),
         /** Uses bytes of records. */
         FETCH(12),
-        /** Uses threads. */
+        /** Uses request handler time. */
         FIND_COORDINATOR(4);
 
         private final short version;

@@ -31,7 +31,7 @@ final class SimProcessor extends TransactionalClient implements Membership.Membe
     private int attempt;
     private boolean positioned;
 
-    /** A partition it was given. */
+    /** An assigned partition. */
     private static final class Input {
         private final SimReader reader;
         private final Deque<Long> read = new ArrayDeque<>();

@@ -87,7 +87,7 @@ public final class SimProducer extends SimClient {
         return producerId >= 0 && streams.stream().allMatch(stream -> stream.idle);
     }
 
-    /** What waits still, to be shown. */
+    /** Describes the unacknowledged batches, for failure messages. */
     public String unfinished() {
         return name + ": "
                 + streams.stream()

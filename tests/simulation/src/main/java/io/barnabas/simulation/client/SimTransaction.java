@@ -7,15 +7,15 @@ import java.util.Map;
 /**
  * A transaction from its client's point of view.
  *
- * @param name unique
- * @param rounds what is written, one after the other; the partitions of a round at the same time
+ * @param name a unique name
+ * @param rounds the records to write, round by round. The partitions of a round are written concurrently
  * @param offsets the group's offsets that are committed with it, null for none
- * @param commit whether it is to be committed; else the client changes its mind
+ * @param commit true if the client will commit it, false if it will abort it
  */
 record SimTransaction(String name, List<Map<TopicPartition, List<Item>>> rounds, GroupOffsets offsets, boolean commit) {
     /** A record; key and value may be null. */
     record Item(String key, String value) {}
 
-    /** Offsets of a group, by a member of it. */
+    /** The offsets that a member commits for its group. */
     record GroupOffsets(String group, int generation, String memberId, Map<TopicPartition, Long> offsets) {}
 }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes to several partitions at once, all or nothing, and changes its mind now and then. */
+/** Writes to several partitions in each transaction. It aborts some transactions on purpose. */
 final class SimTransfers extends TransactionalClient {
     private static final int MAX_RECORDS = 3;
     private static final int KEYS = 6;

@@ -21,10 +21,10 @@ import java.util.function.BiConsumer;
 final class TransactionBatches {
     private static final int PRODUCE_VERSION = 9;
     private static final long BACKOFF_MS = 100;
-    /** A short timeout. The client has given up what comes later. */
+    /** A short timeout, so that the client sometimes gives up on a batch that is still written later. */
     private static final int TIMEOUT_MS = 1_200;
 
-    /** One lost answer in so many makes the client give the batch up, as a delivery time-out does. */
+    /** The client gives up the batch after one in this many lost responses, as after a delivery time-out. */
     private static final int GIVES_UP = 3;
 
     private final SimClient client;
@@ -182,7 +182,7 @@ final class TransactionBatches {
 
     private void again(Batch batch) {
         if (refusal != Reaction.GO_ON) {
-            // The transaction is lost already; this batch is given up with it.
+            // The transaction has already failed, so this batch is not retried.
             refused(Reaction.ABORT_AND_BUMP, refusedWith);
             return;
         }

@@ -11,17 +11,17 @@ final class TransactionErrors {
         FIND_COORDINATOR,
         /** The transaction can only be aborted. */
         ABORT,
-        /** The same, and the producer's numbers do not hold any more: it needs another epoch. */
+        /** The transaction must be aborted. The producer also needs a new epoch, because its sequence numbers are invalid. */
         ABORT_AND_BUMP,
         /** Another producer uses the transactional id, or the id is unknown: this producer cannot continue. */
         FATAL,
-        /** No client would know. */
+        /** A real client could not handle this error. */
         UNEXPECTED
     }
 
     private TransactionErrors() {}
 
-    /** Of InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn and EndTxn. */
+    /** Maps an error of InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn or EndTxn. */
     static Reaction ofCoordinator(Errors error) {
         return switch (error) {
             case NONE -> Reaction.GO_ON;
@@ -35,7 +35,7 @@ final class TransactionErrors {
         };
     }
 
-    /** Of TxnOffsetCommit. */
+    /** Maps an error of TxnOffsetCommit. */
     static Reaction ofGroup(Errors error) {
         return switch (error) {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, INVALID_TXN_STATE, REBALANCE_IN_PROGRESS -> Reaction.ABORT;
@@ -44,7 +44,7 @@ final class TransactionErrors {
         };
     }
 
-    /** Of Produce. */
+    /** Maps an error of Produce. */
     static Reaction ofProduce(Errors error) {
         return switch (error) {
             case NONE, DUPLICATE_SEQUENCE_NUMBER -> Reaction.GO_ON;

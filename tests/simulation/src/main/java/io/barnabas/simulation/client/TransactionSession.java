@@ -25,22 +25,22 @@ import java.util.TreeMap;
  * until the answer is final, and is fenced when another producer takes its transactional id.
  */
 final class TransactionSession {
-    /** The owner of the session. It is notified once: ready again, or closed. */
+    /** The owner of the session. It is notified when a transaction ends, when the session is ready, and when it fails. */
     interface Owner {
         /** The next transaction may begin. */
         void onReady();
 
-        /** The coordinator has confirmed the end of the transaction; null when its end is unknown. */
+        /** The transaction has ended with a commit or an abort. */
         void onEnded(SimTransaction transaction, boolean committed);
 
-        /** Nothing can be done in this session any more. */
+        /** The session has failed and cannot be used any more. */
         void onFatal(Errors why);
     }
 
     private static final String INIT = "InitProducerId";
     private static final int INIT_VERSION = 4;
     private static final int VERSION = 3;
-    /** One transaction with offsets in so many pauses before its end. */
+    /** One in this many transactions with offsets pauses before it ends. */
     private static final int STALLS = 8;
 
     private static final int MAX_STALL_MS = 8_000;
@@ -72,7 +72,7 @@ final class TransactionSession {
         this.batches = new TransactionBatches(client, transactionalId, witnesses, this::onProduced, this::onRefused);
     }
 
-    /** Gets an epoch, the first one or another. */
+    /** Requests the first or a new producer epoch. */
     void init() {
         InitProducerIdRequestData request = new InitProducerIdRequestData()
                 .setTransactionalId(transactionalId)
@@ -92,7 +92,7 @@ final class TransactionSession {
         });
     }
 
-    /** Carries it out. */
+    /** Runs the transaction. */
     void run(SimTransaction next) {
         transaction = next;
         round = 0;
@@ -110,13 +110,13 @@ final class TransactionSession {
         return dead;
     }
 
-    /** What it does just now, to be shown. */
+    /** Describes the current activity, for failure messages. */
     String state() {
         String now = transaction == null ? "nothing" : transaction.name() + (aborting ? ", to be aborted" : "");
         return transactionalId + " (" + producerId + ", " + epoch + "): " + now;
     }
 
-    /** Gives the present transaction up at the next occasion. */
+    /** Aborts the current transaction at the next opportunity. */
     void abandon() {
         aborting |= transaction != null;
     }
@@ -234,7 +234,7 @@ final class TransactionSession {
         });
     }
 
-    /** Some are slow and may have been replaced when they continue. */
+    /** Ends the transaction, sometimes after a pause. The client may be replaced during that pause. */
     private void endSoon() {
         if (client.queue.random().nextInt(STALLS) == 0) {
             client.later(client.queue.random().nextInt(MAX_STALL_MS), () -> end(!aborting && transaction.commit()));
@@ -289,7 +289,7 @@ final class TransactionSession {
         }
     }
 
-    /** True when there is nothing to be done about it; else it is being done. */
+    /** Returns true if the caller can continue. Otherwise handles the error. */
     private boolean reaction(String api, Errors error, Reaction reaction, Runnable again) {
         if (dead) {
             return false;

@@ -5,12 +5,15 @@ import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.Errors;
 import java.util.Set;
 
-/** Receives every promise that a transactional client gets. Transactions have names, which their records contain. */
+/**
+ * Observes the actions of transactional clients and the responses that they get. Each record contains the name of its
+ * transaction.
+ */
 public interface TransactionWitness {
     /** The record header that names the transaction. */
     String NAME = "transaction";
 
-    /** The transaction will write so many records, more than before, to the partition. */
+    /** The transaction will write this many additional records to the partition. */
     void onSending(String transaction, TopicPartition partition, int records);
 
     /** The transaction will commit this offset of a group. */
@@ -28,7 +31,7 @@ public interface TransactionWitness {
     /**
      * A read_committed read was answered.
      *
-     * @param delivered the base offsets of the batches that its client hands on
+     * @param delivered the base offsets of the batches that the client passes to the application
      */
     void onCommittedFetched(TopicPartition partition, FetchResponseData.PartitionData data, Set<Long> delivered);
 

@@ -25,13 +25,13 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
     /** The process of a client. */
     record Place(SimNetwork network, int node, List<Integer> brokers) {}
 
-    /** Begins. */
+    /** Starts the client. */
     void start() {
         working = true;
         session.init();
     }
 
-    /** Begins no transaction any more. */
+    /** Stops beginning transactions. */
     void stop() {
         stopping = true;
     }
@@ -49,7 +49,7 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
         return process.isAlive() && !session.isDead();
     }
 
-    /** Whether nothing is open that it would still end. */
+    /** Returns whether the client is dead or has no transaction to complete. */
     boolean isIdle() {
         return !isAlive() || !working;
     }
@@ -58,7 +58,7 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
         return name + "/" + transactions++;
     }
 
-    /** What to do next, null when there is nothing just now. */
+    /** Returns the next transaction, or null if there is none yet. */
     abstract SimTransaction next();
 
     /** Pause between two transactions, milliseconds. */

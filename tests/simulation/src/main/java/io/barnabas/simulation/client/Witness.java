@@ -4,7 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.MemoryRecords;
 import java.util.Collection;
 
-/** Receives every promise that a client gets. */
+/** Observes the acknowledgements and responses that clients get. */
 public interface Witness {
     /** acks=all: the batch was acknowledged at this offset. */
     void onAcknowledged(TopicPartition partition, long baseOffset, long producerId, int baseSequence, int count);

@@ -1,4 +1,4 @@
 package io.barnabas.simulation.client;
 
-/** The receivers of promises. */
+/** The observers of plain and transactional clients. */
 public record Witnesses(Witness plain, TransactionWitness transactions) {}

@@ -1,2 +1,2 @@
-/** Clients of the simulation: small, and as careful about what they were promised as Kafka's. */
+/** The clients of the simulation. They are small, but rely on the same guarantees as Kafka's clients. */
 package io.barnabas.simulation.client;

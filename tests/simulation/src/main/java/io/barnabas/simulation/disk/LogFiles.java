@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directory of a partition: what a process leaves behind for the next. */
+/** The directory of a partition. It survives restarts of the process. */
 public final class LogFiles implements LeaderEpochCheckpoint {
     final TopicPartition topicPartition;
     final String directory;
@@ -17,14 +17,14 @@ public final class LogFiles implements LeaderEpochCheckpoint {
     /** The offset at which an empty log continues. */
     long startOffset;
 
-    /** Below, the log is compacted. */
+    /** The log is compacted below this offset. */
     long cleanedEnd;
     /** Where the log ended when it was compacted last. */
     long endWhenCleaned;
-    /** What was below {@link #cleanedEnd} before: what the snapshots of producers are made of. */
+    /** The batches below {@link #cleanedEnd} before compaction. They take the place of producer snapshots. */
     List<StoredBatch> original = List.of();
 
-    /** What compaction has left of the index of aborted transactions. */
+    /** The entries of the aborted transaction index that compaction has retained. */
     List<AbortedTxn> abortedBelowCleanedEnd = List.of();
 
     long flushedEnd;
@@ -52,12 +52,12 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         return batches.isEmpty() ? startOffset : batches.get(batches.size() - 1).lastOffset() + 1;
     }
 
-    /** What lies here, oldest first. */
+    /** Returns the batches, oldest first. */
     public List<StoredBatch> batches() {
         return batches;
     }
 
-    /** The place of the batch with this offset, or of the next one. */
+    /** Returns the index of the batch that contains this offset, or of the next batch. */
     public int indexOf(long offset) {
         int low = 0;
         int high = batches.size();
@@ -76,7 +76,7 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         return cleanedEnd;
     }
 
-    /** The first batches, so many of them, are these now. */
+    /** Replaces the first {@code count} batches with the cleaned ones. */
     void onCleaned(int count, List<StoredBatch> cleaned, long end) {
         List<StoredBatch> replaced = new ArrayList<>();
         original.stream().filter(batch -> batch.lastOffset() < cleanedEnd).forEach(replaced::add);
@@ -93,7 +93,7 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         cleanedEnd = end;
     }
 
-    /** All data is lost. */
+    /** Resets the compaction state after a full truncation. */
     void forgetCleaning() {
         cleanedEnd = startOffset;
         endWhenCleaned = 0;
@@ -101,7 +101,9 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         abortedBelowCleanedEnd = List.of();
     }
 
-    /** The batches with the producers' state: those of the log, or the log before it was compacted and truncated. */
+    /**
+     * Returns the batches to rebuild the producer state from. Uses the uncompacted ones if the log is shorter than when cleaned.
+     */
     List<StoredBatch> producersToReplay() {
         if (endOffset() >= endWhenCleaned) {
             return batches;
@@ -115,7 +117,7 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         flushedEnd = endOffset();
     }
 
-    /** The machine stops: what was not flushed is there up to this offset. */
+    /** Simulates a power loss: drops the batches from this offset on. */
     void loseFrom(long offset) {
         while (!batches.isEmpty() && batches.get(batches.size() - 1).lastOffset() >= offset) {
             batches.remove(batches.size() - 1);
@@ -136,11 +138,11 @@ public final class LogFiles implements LeaderEpochCheckpoint {
 
     @Override
     public void flush() {
-        // What of it is lost with the machine is decided by where the records end.
+        // Nothing to do. After a power loss, the log end offset decides which epochs remain.
     }
 
     @Override
     public void updateParent(Path partitionDirectory) {
-        // It has no other place to go.
+        // Nothing to do. A simulated log never moves.
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** One cleaning of a log in memory, by the very rules of the broker's cleaner. */
+/** One cleaning of an in-memory log, with the classes of the broker's cleaner. */
 final class SimCompaction {
     private static final int MAP_BYTES = 24 * 4_096;
 
@@ -32,7 +32,7 @@ final class SimCompaction {
     }
 
     /**
-     * Cleans everything below an offset, where a batch begins.
+     * Cleans everything below an offset, which must be the base offset of a batch.
      *
      * @return whether anything has changed
      */

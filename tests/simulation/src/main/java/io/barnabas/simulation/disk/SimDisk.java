@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The disks of one machine: two log directories, and what the broker remembers in them. */
+/** The disks of one machine: two log directories and the broker's stored registration. */
 public final class SimDisk implements RegistrationMemory {
     private final List<String> directories = List.of("/d0", "/d1");
     private final Map<String, LogFiles> logs = new TreeMap<>();
@@ -65,7 +65,7 @@ public final class SimDisk implements RegistrationMemory {
         return failed.contains(directory);
     }
 
-    /** Works again, with everything that was on it: the cable was loose. */
+    /** Makes all failed directories work again, with their data intact. */
     public void repair() {
         failed.clear();
     }
@@ -81,7 +81,7 @@ public final class SimDisk implements RegistrationMemory {
         logs.values().forEach(LogFiles::sync);
     }
 
-    /** The kernel writes back what it likes. */
+    /** Flushes a random subset of the logs, like the kernel's write-back. */
     public void writeBack(Random random) {
         for (LogFiles log : logs.values()) {
             if (random.nextInt(3) > 0) {
@@ -90,7 +90,7 @@ public final class SimDisk implements RegistrationMemory {
         }
     }
 
-    /** The machine loses power: of what was not flushed some is there and the rest is not. */
+    /** Simulates a power loss: each log loses a random part of its unflushed end. */
     public void losePower(Random random) {
         for (LogFiles log : logs.values()) {
             long unflushed = log.endOffset() - log.flushedEnd;

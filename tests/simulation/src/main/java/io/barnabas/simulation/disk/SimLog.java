@@ -31,10 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * A partition's log while a process has it open: the rules of the production log (validation, producers' sequence
- * numbers, leader epochs are its very classes) over files in memory.
- */
+/** An open partition log on in-memory files. It uses the production classes for validation, producer state and leader epochs. */
 public final class SimLog implements PartitionLog {
     private final LogFiles files;
     private final SimDisk disk;
@@ -133,17 +130,16 @@ public final class SimLog implements PartitionLog {
     }
 
     /**
-     * Compacts what nothing can be taken back of any more, but for the newest batches: the segment that is written to is
-     * never cleaned.
+     * Compacts the log below the last stable offset. Skips the newest batches, which stand for the active segment.
      *
-     * @param newest how many batches are left alone at least
+     * @param newest the minimum number of batches to skip
      * @return whether anything has changed
      */
     public boolean compact(CleaningRun run, int newest) {
         return compactUpTo(run, lastStableOffset(), newest);
     }
 
-    /** The same up to an offset, which should not be above the last stable one. */
+    /** Compacts the log below an offset, which should not be above the last stable offset. */
     public boolean compactUpTo(CleaningRun run, long offset, int newest) {
         int count = files.indexOf(offset);
         int end = Math.min(count, files.batches.size() - newest);
@@ -206,7 +202,7 @@ public final class SimLog implements PartitionLog {
     public void truncateTo(long offset) {
         disk.throwIfFailed(files.directory);
         if (offset >= files.endOffset()) {
-            // An epoch without a record ends here as well.
+            // Also remove an epoch that has no records.
             changeEpochs(() -> epochs.truncateFromEnd(files.endOffset()));
             return;
         }

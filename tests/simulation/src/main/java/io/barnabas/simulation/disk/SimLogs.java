@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A machine's logs as a process has them open. */
+/** The logs of a machine that the current process has open. */
 public final class SimLogs implements PartitionLogs {
     private final SimDisk disk;
     private final Time time;
@@ -23,12 +23,12 @@ public final class SimLogs implements PartitionLogs {
     private final Map<String, SimLog> open = new TreeMap<>();
     private final Map<String, PartitionLog> wrapped = new TreeMap<>();
 
-    /** @param wrapper what the broker gets to see of a log: the log itself, or one with a fault on purpose */
+    /** @param wrapper returns the log that the broker uses: the log itself, or one with a deliberate defect */
     public SimLogs(SimDisk disk, Time time, Function<SimLog, PartitionLog> wrapper) {
         this.disk = disk;
         this.time = time;
         this.wrapper = wrapper;
-        // As the log manager does at start: the high watermarks written down are not forgotten for logs without a role.
+        // Open all logs at the start, like the log manager, so that logs without a role keep their high watermarks.
         disk.logs().forEach(files -> {
             if (!disk.isFailed(files.directory)) {
                 open(files);
@@ -91,7 +91,7 @@ public final class SimLogs implements PartitionLogs {
 
     @Override
     public void forget(String topic) {
-        // Nothing is kept of topics.
+        // There is no state per topic.
     }
 
     @Override

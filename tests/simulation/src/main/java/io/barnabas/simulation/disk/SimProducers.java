@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The producers of a log and the transactions they have aborted in it: the production classes, and an index in memory. */
+/** The producer state and the aborted transactions of a log. It uses the production classes and an in-memory index. */
 final class SimProducers {
     private static final int PRODUCER_EXPIRATION_MS = 86_400_000;
 
@@ -31,7 +31,7 @@ final class SimProducers {
         manager.truncateFullyAndStartAt(0);
     }
 
-    /** Learns everything from the batches that are there. */
+    /** Rebuilds the state from the batches of the log. */
     void rebuild(long highWatermark) {
         forget();
         aborted.addAll(files.abortedBelowCleanedEnd);
@@ -51,13 +51,13 @@ final class SimProducers {
         manager.completeTxn(txn);
     }
 
-    /** Below this offset, only these aborted transactions have something left. */
+    /** Removes the aborted transactions below {@code cleanedEnd} that compaction did not retain. */
     void onCleaned(List<AbortedTxn> retained, long cleanedEnd) {
         files.abortedBelowCleanedEnd = retained;
         aborted.removeIf(txn -> txn.lastOffset() < cleanedEnd && !retained.contains(txn));
     }
 
-    /** Up to where nothing can be taken back any more, given the high watermark. */
+    /** Returns the last stable offset for this high watermark. */
     long lastStableOffset(long highWatermark) {
         OptionalLong unstable = manager.firstUnstableOffset();
         return unstable.isPresent() ? Math.min(unstable.getAsLong(), highWatermark) : highWatermark;

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** A batch in a simulated file. It never changes. */
 public record StoredBatch(long baseOffset, long lastOffset, int leaderEpoch, long maxTimestamp, byte[] bytes) {
-    /** The batch, in bytes of its own. */
+    /** Copies the batch. */
     public static StoredBatch of(RecordBatch batch) {
         byte[] bytes = new byte[batch.sizeInBytes()];
         batch.buffer().get(bytes);
@@ -26,7 +26,7 @@ public record StoredBatch(long baseOffset, long lastOffset, int leaderEpoch, lon
         return this == other || baseOffset == other.baseOffset && Arrays.equals(bytes, other.bytes);
     }
 
-    /** Whether this is what compaction may have left of the other: the same batch with some of its records. */
+    /** Returns whether this batch equals the other, or is a compacted version of it. */
     public boolean isSameOrCompacted(StoredBatch other) {
         if (isSame(other)) {
             return true;

@@ -1,2 +1,2 @@
-/** Disks in memory: what is on them outlives the process, and what was not flushed may not outlive the machine. */
+/** In-memory disks. Their data survives the end of a process. Unflushed data may be lost in a power failure. */
 package io.barnabas.simulation.disk;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Compares the responses to clients with the actual state. Each method that can fail names its rule. */
 public final class ClientWitness implements Witness {
-    /** Whether every acknowledgement is noted. */
+    /** Whether every acknowledgement is added to the trace. */
     private static final boolean TRACE = Boolean.getBoolean("simulation.trace");
 
     private final Histories histories;
@@ -129,7 +129,7 @@ public final class ClientWitness implements Witness {
                         && StoredBatch.of(batch).isSameOrCompacted(known);
     }
 
-    /** What compaction took away is not missing. */
+    /** Returns whether compaction explains the gap between the two offsets. */
     private static boolean isGap(TopicPartition partition, long expected, long found) {
         return CompactedKeepsTheNewest.isCompacted(partition) && found > expected;
     }

@@ -2,13 +2,13 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.simulation.disk.StoredBatch;
 
-/** Logs agree below the high watermark: what one replica has there, every other has at the same offsets. */
+/** Checks that all replicas have the same records at the same offsets below the high watermark. */
 final class CommittedNeverChanges extends Invariant {
     CommittedNeverChanges(Histories histories) {
         super(histories);
     }
 
-    /** Compares what is below a replica's high watermark with what was there before. */
+    /** Compares a batch below a replica's high watermark with the batch that was committed at that offset. */
     void compare(Replica replica, StoredBatch batch) {
         StoredBatch known = replica.history().committedAt(batch.baseOffset());
         if (known == null || !batch.isSameOrCompacted(known)) {

@@ -4,7 +4,7 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.metadata.PartitionRegistration;
 
-/** Nothing that a deposed controller writes lands. */
+/** Checks that no write of a deposed controller succeeds. */
 final class ControllersAreFenced extends Invariant {
     ControllersAreFenced(Histories histories) {
         super(histories);

@@ -40,7 +40,10 @@ final class ExactlyOnce {
         return offsets.getOrDefault(group + "/" + input, -1L);
     }
 
-    /** What does not fit together once nothing is open any more. {@code inputs} are the offsets of the input's records. */
+    /**
+     * Returns the mismatches between offsets and outputs after all transactions have ended. {@code inputs} are the offsets of the
+     * input records.
+     */
     List<String> gaps(String group, String input, List<Long> inputs) {
         List<String> gaps = new ArrayList<>();
         long offset = offset(group, input);

@@ -53,7 +53,7 @@ public final class Histories {
         return partitions.values();
     }
 
-    /** How many partitions were forgiven the loss of records. */
+    /** Returns the number of partitions that were allowed to lose records. */
     public int forgiven() {
         return forgiven;
     }
@@ -63,7 +63,7 @@ public final class Histories {
                 topicId + "/" + partition.partition(), key -> new PartitionHistory(topicId, partition));
     }
 
-    /** By the topic of that name that exists now; null when there is none. */
+    /** Returns the history of the partition in the current topic of that name, or null. */
     public PartitionHistory of(TopicPartition partition) {
         TopicAssignment topic = topics.get(partition.topic());
         return topic == null || topic.topicId().isEmpty()
@@ -71,7 +71,7 @@ public final class Histories {
                 : of(topic.topicId().get(), partition);
     }
 
-    /** Whether its topic is there still, and it is promised. */
+    /** Returns whether the partition's topic still exists and its records are still guaranteed. */
     boolean exists(PartitionHistory history) {
         return of(history.partition) == history && !history.forgiven;
     }
@@ -82,7 +82,7 @@ public final class Histories {
         return files == null || !files.topicId().equals(history.topicId) ? null : files;
     }
 
-    /** Takes note of what was written; returns the partition whose state it was, else null. */
+    /** Records a ZooKeeper write. Returns the partition if the write changed a partition state, otherwise null. */
     PartitionHistory onWrite(Write write) {
         Matcher state = STATE.matcher(write.path());
         if (state.matches()) {
@@ -109,7 +109,7 @@ public final class Histories {
         return null;
     }
 
-    /** How far a broker's logs go, to be compared with what is left of them. */
+    /** Returns the end offsets of a broker's logs, for a comparison after a power loss. */
     public Map<PartitionHistory, Long> ends(SimBroker broker) {
         Map<PartitionHistory, Long> ends = new IdentityHashMap<>();
         for (PartitionHistory history : partitions.values()) {
@@ -173,7 +173,7 @@ public final class Histories {
         return history == null || history.forgiven ? -1 : history.committedEnd();
     }
 
-    /** What keeps the cluster from being whole: partitions without a leader or replicas, deletions left half done. */
+    /** Describes the incomplete recovery: partitions without a leader or a full in-sync set, and unfinished deletions. */
     public List<String> notWhole() {
         List<String> missing = new ArrayList<>();
         for (TopicAssignment topic : topics.values()) {

@@ -4,7 +4,7 @@ import io.barnabas.cluster.Leader;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.disk.StoredBatch;
 
-/** The in-sync set in ZooKeeper names only replicas that have everything committed. */
+/** Checks that the in-sync set in ZooKeeper contains only replicas that have all committed records. */
 final class InSyncMeansComplete extends Invariant {
     InSyncMeansComplete(Histories histories) {
         super(histories);
@@ -55,7 +55,7 @@ final class InSyncMeansComplete extends Invariant {
         return same ? null : "its log does not have " + last;
     }
 
-    /** What is committed may be compacted away. */
+    /** Compaction may have removed the last committed batch. */
     private static boolean isLast(StoredBatch batch, StoredBatch last, PartitionHistory history) {
         return batch.isSameOrCompacted(last)
                 || CompactedKeepsTheNewest.isCompacted(history.partition) && batch.baseOffset() > last.lastOffset();

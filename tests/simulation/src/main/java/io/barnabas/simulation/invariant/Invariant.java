@@ -35,10 +35,10 @@ abstract class Invariant {
     /** A replica's high watermark moved. */
     void onHighWatermark(Replica replica, long before) {}
 
-    /** A batch came below a high watermark for the first time anywhere. */
+    /** A batch is below the high watermark of a replica for the first time. */
     void onCommitted(PartitionHistory history, StoredBatch batch) {}
 
-    /** A transaction was done in ZooKeeper. */
+    /** ZooKeeper has applied a transaction. */
     void onWrites(List<Write> writes) {}
 
     /** The state of a partition was written in ZooKeeper. {@code before} is null for the first one. */

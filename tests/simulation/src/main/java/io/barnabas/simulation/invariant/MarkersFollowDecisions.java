@@ -66,7 +66,7 @@ final class MarkersFollowDecisions extends Invariant {
         return new MessageReader(Unpooled.wrappedBuffer(bytes), MAX_ELEMENTS);
     }
 
-    /** A marker is committed that ends something. */
+    /** Checks a committed marker that ends a transaction. */
     void onMarker(PartitionHistory history, RecordBatch batch, boolean commit) {
         TransactionLogValue state = states.get(ids.getOrDefault(batch.producerId(), ""));
         boolean decided = state != null && state.producerId() == batch.producerId() && fits(state, batch, commit);
@@ -81,7 +81,9 @@ final class MarkersFollowDecisions extends Invariant {
         return producerId + "/" + epoch + "/" + commit;
     }
 
-    /** In the present epoch it is the last decision that counts; the id may have got another epoch since. */
+    /**
+     * A marker of the current epoch must match the last decision. A marker of an older epoch must match a decision of that epoch.
+     */
     private boolean fits(TransactionLogValue state, RecordBatch batch, boolean commit) {
         boolean says = commit
                 ? state.transactionStatus() == PREPARE_COMMIT || state.transactionStatus() == COMPLETE_COMMIT

@@ -4,7 +4,7 @@ import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.PartitionState;
 import io.barnabas.simulation.disk.SimLog;
 
-/** In one leader epoch of a partition one broker leads, and no other ever does. */
+/** Checks that each leader epoch of a partition has only one leader. */
 final class OneLeaderPerEpoch extends Invariant {
     OneLeaderPerEpoch(Histories histories) {
         super(histories);

@@ -32,7 +32,7 @@ public final class PartitionHistory {
     PartitionRegistration state;
     /** The state before that. */
     PartitionRegistration stateBefore;
-    /** More disks were lost at once than the in-sync set tolerates: nothing is promised any more. */
+    /** Whether more disks lost data at once than the in-sync set tolerates. The records are then no longer guaranteed. */
     boolean forgiven;
 
     PartitionHistory(Uuid topicId, TopicPartition partition) {
@@ -59,7 +59,7 @@ public final class PartitionHistory {
         return low < committed.size() && committed.get(low).baseOffset() == baseOffset ? committed.get(low) : null;
     }
 
-    /** What is wrong with a log that should have everything committed, null when nothing is. */
+    /** Describes how a log differs from the committed records. Returns null if it has all of them. */
     String whatIsMissing(LogFiles log) {
         if (log == null) {
             return committed.isEmpty() ? null : "it has no log";

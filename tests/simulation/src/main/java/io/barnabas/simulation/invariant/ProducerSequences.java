@@ -24,7 +24,7 @@ final class ProducerSequences {
             return "epoch " + batch.producerEpoch() + " after epoch " + session.epoch;
         }
         if (batch.baseSequence() < 0) {
-            // A coordinator's records have no numbers.
+            // A coordinator's records have no sequence numbers.
             return null;
         }
         int expected = session == null || batch.producerEpoch() > session.epoch ? 0 : session.next;

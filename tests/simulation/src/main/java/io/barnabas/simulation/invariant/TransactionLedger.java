@@ -21,7 +21,7 @@ final class TransactionLedger {
         /** Whether it is a group's offset, not a partition's records. */
         boolean isOffset;
 
-        /** Records the client has sent; sent, not acknowledged. */
+        /** The number of records that the client has sent, acknowledged or not. */
         int sent;
         /** Records within the markers. */
         int found;
@@ -33,11 +33,11 @@ final class TransactionLedger {
     static final class Entry {
         final String name;
         final Map<String, Part> parts = new TreeMap<>();
-        /** Offsets of groups that are to be committed with it. */
+        /** The group offsets that the transaction commits. */
         final Map<GroupPartition, Long> offsets = new LinkedHashMap<>();
-        /** The end that the client has requested; null before it has decided. */
+        /** Whether the client has requested a commit. Null before it has decided. */
         Boolean decision;
-        /** The end in the first partition with a known result. */
+        /** Whether the first partition with a known result has committed it. */
         Boolean outcome;
 
         String outcomeSeenAt;
@@ -75,7 +75,7 @@ final class TransactionLedger {
         return committed;
     }
 
-    /** The end of a transaction was seen in a partition. */
+    /** Records the result of a transaction in a partition. */
     void onOutcome(Entry entry, String where, boolean commit) {
         if (entry.outcome == null) {
             entry.outcome = commit;
@@ -84,7 +84,7 @@ final class TransactionLedger {
         }
     }
 
-    /** What is still missing of transactions of which a part is committed. */
+    /** Describes the missing parts of partly committed transactions. */
     List<String> incomplete() {
         List<String> missing = new ArrayList<>();
         for (Entry entry : entries.values()) {

@@ -26,12 +26,12 @@ final class TransactionSpans {
         return span;
     }
 
-    /** How the transaction of the batch at this offset ended; null when it has not, or the batch is of none. */
+    /** Returns whether the batch's transaction was committed. Returns null if it is open or the batch is not transactional. */
     Boolean outcome(long baseOffset) {
         return outcomes.get(baseOffset);
     }
 
-    /** The first offset that could still be taken back. The log is committed up to {@code committedEnd}. */
+    /** Returns the last stable offset of a log that is committed up to {@code committedEnd}. */
     long lastStableOffset(long committedEnd) {
         long stable = committedEnd;
         for (TransactionSpan span : open.values()) {
@@ -40,7 +40,7 @@ final class TransactionSpans {
         return stable;
     }
 
-    /** Transactions that are open, to be shown. */
+    /** Returns the first offset of each open transaction, by producer id. */
     Map<Long, Long> open() {
         Map<Long, Long> shown = new TreeMap<>();
         open.forEach((producerId, span) -> shown.put(producerId, span.firstOffset));

@@ -15,7 +15,7 @@ public final class TransactionalWitness implements TransactionWitness {
     private final EventQueue queue;
     private final ClientWitness clients;
 
-    /** @param clients who counts what clients do */
+    /** @param clients is notified of the offsets that transactions commit */
     public TransactionalWitness(Transactions transactions, ClientWitness clients, EventQueue queue) {
         this.transactions = transactions;
         this.clients = clients;

@@ -51,7 +51,7 @@ public final class Transactions {
     }
 
     /**
-     * Compares what groups have committed with what was made of their inputs, once nothing is open any more.
+     * Compares a group's committed offsets with the outputs, after all transactions have ended.
      *
      * @throws InvariantViolation when they do not agree
      */

@@ -69,7 +69,7 @@ final class TransactionsAreAtomic extends Invariant {
         }
     }
 
-    /** Nothing is promised once a disk has lost more than it may. */
+    /** Returns false once any partition was allowed to lose records. */
     private boolean isPromised() {
         return histories.forgiven() == 0;
     }

@@ -1,2 +1,2 @@
-/** What must hold after every event, each rule in a class of its own; and what the world has seen, to check them by. */
+/** The invariants that must hold after every event, one per class, and the recorded history that they are checked against. */
 package io.barnabas.simulation.invariant;

@@ -50,7 +50,7 @@ public final class SimSession {
         return store;
     }
 
-    /** From here on everything takes time: a broker's start waits for the store, which nothing else may do. */
+    /** Enables network delays. Calls are direct until then, because a starting broker blocks on the store. */
     public void begin() {
         direct = false;
     }
@@ -100,7 +100,7 @@ public final class SimSession {
         }
     }
 
-    /** The connection breaks, and is back soon unless the way is cut. */
+    /** Breaks the connection. It is restored soon, unless the network is cut. */
     public void suspend() {
         if (!suspended && process.isAlive()) {
             suspended = true;
@@ -108,7 +108,7 @@ public final class SimSession {
         }
     }
 
-    /** ZooKeeper gives the session up; the process learns of it when it is in touch again. */
+    /** Expires the session on the server. The process learns of it when it reconnects. */
     public void expire() {
         if (isLiveAtServer()) {
             queue.note("ZooKeeper ends the session of " + process);

@@ -1,2 +1,2 @@
-/** ZooKeeper of the simulation: sessions that end, connections that break, replies that are lost. */
+/** The simulated ZooKeeper, with session expiry, broken connections and lost replies. */
 package io.barnabas.simulation.store;

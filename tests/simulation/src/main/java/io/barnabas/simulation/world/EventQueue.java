@@ -23,7 +23,7 @@ public final class EventQueue {
     private long hash = OFFSET_BASIS;
     private RuntimeException failure;
 
-    /** Something that will happen unless it is cancelled, or its process ends before. */
+    /** A scheduled action. It runs unless it is cancelled or its process ends first. */
     public static final class Event implements Comparable<Event> {
         private final SimProcess process;
         private final String what;
@@ -42,7 +42,7 @@ public final class EventQueue {
             this.number = number;
         }
 
-        /** Keeps it from happening; false when it has happened or was cancelled before. */
+        /** Cancels the event. Returns false if it has already run or was already cancelled. */
         public boolean cancel() {
             boolean changed = !cancelled && !done;
             cancelled = true;
@@ -96,7 +96,7 @@ public final class EventQueue {
         return hash;
     }
 
-    /** At a point of time, or now if that has passed. {@code process} is null for the world itself. */
+    /** Schedules an event at a time, or now if that time has passed. {@code process} is null for an event of no process. */
     public Event at(SimProcess process, long timeNs, String what, Runnable work) {
         Event event = new Event(process, what, work, random.nextInt(), created++);
         event.atNs = Math.max(nowNs, timeNs);
@@ -108,13 +108,13 @@ public final class EventQueue {
         return at(process, nowNs + Math.max(0, delayNs), what, work);
     }
 
-    /** In a while, in the world itself. */
+    /** Schedules an event that belongs to no process, after a delay. */
     public Event afterMs(long delayMs, String what, Runnable work) {
         return after(null, delayMs * 1_000_000, what, work);
     }
 
     void again(Event event) {
-        // Its number keeps it behind what was frozen before it.
+        // The increasing number keeps the frozen events in their order.
         Event next = new Event(event.process, event.what, () -> runFrozen(event), 0, created++);
         next.atNs = nowNs;
         events.add(next);
@@ -128,9 +128,9 @@ public final class EventQueue {
     }
 
     /**
-     * Lets the next event happen.
+     * Runs the next event.
      *
-     * @return whose it was, null when the world's; {@link #NOTHING} when it did not happen after all
+     * @return its process, null if it has none, or {@link #NOTHING} if the event did not run
      */
     public SimProcess step() {
         Event event = events.poll();
@@ -159,17 +159,19 @@ public final class EventQueue {
         return event.process;
     }
 
-    /** No process: an event that did not happen. */
+    /** The result of {@link #step} for an event that did not run. */
     public static final SimProcess NOTHING = new SimProcess("nothing", -1);
 
-    /** Ends the run with this failure after the present event: production code may catch what is thrown at it. */
+    /**
+     * Fails the run after the current event. Throwing directly is not enough, because production code may catch the exception.
+     */
     public void fail(RuntimeException thrown) {
         if (failure == null) {
             failure = thrown;
         }
     }
 
-    /** Notes something worth showing; part of the trace. */
+    /** Adds a line to the trace and to the recent events. */
     public void note(String line) {
         mix(line.hashCode());
         recent.add(String.format("%10.3f s  %s", nowNs / 1e9, line));

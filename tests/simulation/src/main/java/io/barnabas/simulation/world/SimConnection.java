@@ -1,8 +1,8 @@
 package io.barnabas.simulation.world;
 
-/** A connection between two processes. Frames keep their order in each direction; it breaks as a whole. */
+/** A connection between two processes. Frames keep their order in each direction. A failure affects both directions. */
 public final class SimConnection {
-    /** One end of it. Called in events of the process there. */
+    /** One end of the connection. Its methods are called in events of the process at that end. */
     public interface End {
         void onFrame(Frame frame);
 
@@ -86,7 +86,7 @@ public final class SimConnection {
         }
     }
 
-    /** Something between the two resets it. */
+    /** Resets the connection, as a network device can. */
     public void reset() {
         if (end()) {
             tell(server, client, clientEnd);

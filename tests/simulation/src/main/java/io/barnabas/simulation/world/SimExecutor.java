@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A thread of a simulated process: runs its tasks one at a time, in order, each after a little while. */
+/** A thread of a simulated process. It runs its tasks one at a time and in order, each after a short delay. */
 public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService {
     private static final int MAX_DELAY_NS = 60_000;
     private static final int MAX_LATENESS_NS = 1_000_000;
@@ -107,7 +107,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return true;
     }
 
-    /** A task for later. */
+    /** A scheduled task. */
     private final class Timer<V> implements ScheduledFuture<V> {
         private final Callable<V> task;
         private final long periodNs;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The network between nodes: delays, cuts in one direction or both, slow ways, connections that break. */
+/** The network between nodes. It simulates delays, one-way and two-way cuts, slow routes and broken connections. */
 public final class SimNetwork {
     private static final int BASE_LATENCY_NS = 100_000;
     private static final int JITTER_NS = 400_000;
@@ -24,7 +24,7 @@ public final class SimNetwork {
 
     private record Listening(SimProcess process, Acceptor acceptor) {}
 
-    /** Takes connections at a node. */
+    /** Accepts connections at a node. */
     @FunctionalInterface
     public interface Acceptor {
         SimConnection.End accept(SimConnection connection);
@@ -50,12 +50,12 @@ public final class SimNetwork {
         return queue;
     }
 
-    /** A way from one node to a process on another. */
+    /** Creates a one-way channel from a node to a process on another node. */
     public Wire wire(int from, int to, SimProcess receiver) {
         return new Wire(this, from, to, receiver);
     }
 
-    /** Takes connections until the process ends. */
+    /** Accepts connections until the process ends. */
     public void listen(SimProcess process, Acceptor acceptor) {
         Listening now = new Listening(process, acceptor);
         listening.put(process.node(), now);
@@ -71,7 +71,7 @@ public final class SimNetwork {
         });
     }
 
-    /** Whether a process would take connections there. */
+    /** Returns whether a process listens at the node. */
     public boolean isListening(int node) {
         return listening.containsKey(node);
     }
@@ -100,7 +100,7 @@ public final class SimNetwork {
             queue.after(client, wayBack, "refused", connecting::onRefused);
             return;
         }
-        // The server's kernel accepts even while its process is stopped: its end runs in the process's own events.
+        // The kernel accepts connections even while the server is paused. The server's end runs in its own events.
         SimConnection connection = new SimConnection(this, client, there.process());
         SimConnection.End serverEnd = there.acceptor().accept(connection);
         connection.ends(NOBODY, serverEnd);
@@ -143,7 +143,7 @@ public final class SimNetwork {
         return cuts.contains(key(from, to));
     }
 
-    /** Nothing gets from one node to the other any more; the other direction is not touched. */
+    /** Blocks the traffic from one node to the other. The other direction still works. */
     public void cut(int from, int to) {
         cuts.add(key(from, to));
     }
@@ -157,7 +157,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Everything on that way takes so many times as long; 1 is normal. */
+    /** Multiplies the latency of this route by the factor. 1 is normal. */
     public void slow(int from, int to, int factor) {
         slowness.put(key(from, to), factor);
     }

@@ -51,7 +51,7 @@ public final class SimProcess {
         paused = true;
     }
 
-    /** SIGCONT: what was due meanwhile is due now, in its order. */
+    /** Simulates SIGCONT. The events that became due during the pause run now, in order. */
     public void resume(EventQueue queue) {
         paused = false;
         while (!frozen.isEmpty()) {

@@ -2,7 +2,7 @@ package io.barnabas.simulation.world;
 
 import io.barnabas.common.Time;
 
-/** The clocks of a machine. The wall clock is wrong by some amount and may be set. The other one only counts. */
+/** The clocks of a machine. The wall clock has an offset and can jump. The other clock is monotonic. */
 public final class SimTime implements Time {
     private static final long BEGINNING_MS = 1_700_000_000_000L;
 
@@ -16,7 +16,7 @@ public final class SimTime implements Time {
         this.originNs = originNs;
     }
 
-    /** The wall clock is set. */
+    /** Moves the wall clock. */
     public void step(long byMs) {
         skewMs += byMs;
     }

@@ -3,7 +3,7 @@ package io.barnabas.simulation.world;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** One direction of a connection: keeps the order, takes its time, and waits while the way is cut. */
+/** One direction of a connection. It delays messages, keeps their order, and holds them while the route is cut. */
 public final class Wire {
     private final SimNetwork network;
     private final int from;
@@ -46,13 +46,13 @@ public final class Wire {
         queue.at(receiver, lastArrivalNs, what, arrival);
     }
 
-    /** What was sent so far and has not arrived never will. */
+    /** Drops all messages in flight. */
     public void loseAll() {
         generation++;
         held.clear();
     }
 
-    /** Nothing arrives any more. */
+    /** Drops all current and future messages. */
     void breakDown() {
         broken = true;
         held.clear();

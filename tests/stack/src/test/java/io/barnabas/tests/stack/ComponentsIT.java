@@ -18,10 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The installation of a component with a Maven that only pretends. */
+/** Tests the installation of a component with a fake Maven. */
 class ComponentsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** What the script runs, besides Maven. */
+    /** The commands that the script needs besides Maven. */
     private static final List<String> COMMANDS = List.of(
             "bash",
             "cat",
@@ -70,7 +70,7 @@ class ComponentsIT {
         assertTrue(file.toFile().setExecutable(true));
     }
 
-    /** A command {@code mvn}; its last argument is {@code -DoutputDirectory=FOLDER}. */
+    /** Creates a fake {@code mvn}. Its last argument is {@code -DoutputDirectory=FOLDER}. */
     private void addMaven(String... lines) throws IOException {
         String start = "for last; do :; done; new=${last#*=}; echo call >> " + work.resolve("calls");
         addCommand("mvn", start, String.join("\n", lines));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The settings that Connect's scripts pass to the runtime, printed by a script in the place of the runtime. */
+/** Tests the settings that Connect's scripts pass to the runtime. A script that prints them replaces the runtime. */
 class ConnectDefaultsIT {
     private static final String USER_DATA = "da\\ta";
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** An installation with settings and ports of its own, made of links to the checkout, and its stack. */
+/** A local stack in a separate installation with its own settings and ports. The installation links to the checkout. */
 final class LocalStack implements AutoCloseable {
     /** Includes the installation of Connect by Maven. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -106,7 +106,7 @@ final class LocalStack implements AutoCloseable {
     RunningProcess run(Map<String, String> environment, String... arguments) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent("BARNABAS_DIR", data.toString());
-        // An archive of classes is only valid for the path of its jars, and this one is gone after the test.
+        // A class data archive is only valid for the path of its jars, and this path is deleted after the test.
         all.put("BARNABAS_NO_CDS", "1");
         List<String> command = Stream.concat(
                         Stream.of(home.resolve("bin/barnabas").toString()), Stream.of(arguments))

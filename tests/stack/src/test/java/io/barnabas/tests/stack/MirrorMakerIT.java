@@ -66,7 +66,7 @@ class MirrorMakerIT {
         return Files.createDirectory(work.resolve(name));
     }
 
-    /** Ten records, and a group that has read six of them. */
+    /** Writes ten records and commits offset 6 for a group. */
     private static void fill(BrokerOfProduct cluster, String topic) throws ExecutionException, InterruptedException {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
@@ -97,7 +97,7 @@ class MirrorMakerIT {
                 "ours->apache.enabled=true",
                 "ours->apache.topics=payments",
                 "sync.group.offsets.enabled=true",
-                // Soon, and exactly.
+                // Synchronize the group offsets quickly and exactly.
                 "sync.group.offsets.interval.seconds=1",
                 "emit.checkpoints.interval.seconds=1",
                 "refresh.groups.interval.seconds=1",
@@ -113,7 +113,7 @@ class MirrorMakerIT {
                 "config.storage.replication.factor=1");
     }
 
-    /** A consumer that moves to the other cluster goes on where its group was. */
+    /** Checks that a consumer on the other cluster continues at the offset of its group. */
     private static void awaitCopy(BrokerOfProduct cluster, String topic, RunningProcess mirrorMaker) {
         TopicPartition partition = new TopicPartition(topic, 0);
         try (KafkaConsumer<String, String> reader = consumer(cluster)) {

@@ -115,7 +115,7 @@ final class PostgresServer implements AutoCloseable {
 
     @Override
     public void close() {
-        // It ends sessions that are open instead of waiting for them.
+        // SIGINT ends open sessions instead of waiting for them.
         server.signal("INT");
         server.awaitExit(LIMIT);
         try (Stream<Path> files = Files.walk(folder)) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of the stack without Connect. */
+/** Tests the life cycle of the stack without Connect. */
 class StackIT {
     private static final int SIGINT = 2;
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** One instance of the application: a process on one release of Kafka Streams, with a state directory that stays. */
+/** One instance of the application: a process with one release of Kafka Streams. Its state directory survives restarts. */
 final class Application implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Path HOME = Installation.HOME.resolve("tests/streams/target");
@@ -20,7 +20,7 @@ final class Application implements AutoCloseable {
 
     /**
      * @param release a folder's name in target/streams
-     * @param instance tells it from the application's other instances
+     * @param instance distinguishes it from the other instances of the application
      */
     Application(Path work, String release, String id, int instance, String bootstrap) {
         this.work = work;

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** What goes in, and what has to come out: seeded, each record acknowledged by all, none given up. */
+/** Produces seeded input and computes the expected output. Every record must be acknowledged with acks=all. */
 final class Feed implements AutoCloseable {
     private static final long LIMIT_SECONDS = 120;
     private static final int WORDS = 30;
@@ -23,7 +23,7 @@ final class Feed implements AutoCloseable {
     private static final long LINE_INTERVAL_MS = 40;
 
     private final Random random;
-    /** Not longer ago than records are kept. */
+    /** The base of the timestamps. It must be within the retention time. */
     private final long startMs = System.currentTimeMillis();
 
     private final KafkaProducer<String, String> producer;
@@ -40,7 +40,7 @@ final class Feed implements AutoCloseable {
                 new StringSerializer());
     }
 
-    /** All customers, before anything is ordered. */
+    /** Writes all customers. Call it before any order is written. */
     void customers() {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         for (int i = 0; i < CUSTOMERS; i++) {
@@ -50,7 +50,7 @@ final class Feed implements AutoCloseable {
         await(sent);
     }
 
-    /** So many lines, and an order to each; returns when all are acknowledged. */
+    /** Writes {@code count} lines and one order per line. Waits until all are acknowledged. */
     void lines(int count) {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -101,12 +101,12 @@ final class Feed implements AutoCloseable {
         return counts;
     }
 
-    /** The same by window: {@code word@start}. */
+    /** How often each word was sent in each window. The keys are {@code word@start}. */
     Map<String, Long> windows() {
         return windows;
     }
 
-    /** What has to come out of each order. */
+    /** Returns the expected output for each order. */
     Map<String, String> namedOrders() {
         return namedOrders;
     }

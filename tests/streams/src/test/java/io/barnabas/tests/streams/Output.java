@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** What came out into a topic, as committed: the values of each key in their order. Read on and on; one thread. */
+/** Collects the committed values of an output topic by key, in order. It is not thread-safe. */
 final class Output<V> implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -38,7 +38,7 @@ final class Output<V> implements AutoCloseable {
         consumer.assign(all);
     }
 
-    /** How much has come out until now. */
+    /** Polls once and returns the number of records read so far. */
     long read() {
         for (ConsumerRecord<String, V> record : consumer.poll(POLL)) {
             values.computeIfAbsent(record.key(), key -> new ArrayList<>()).add(record.value());

@@ -22,16 +22,17 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.kstream.TimeWindows;
 
 /**
- * An application as one finds it in tutorials: a word count, the same in windows, and a join of orders with customers.
- * Arguments: bootstrap servers, application id, state directory. Nothing is cached, so that every change of a count comes
- * out, and a count that is wrong anywhere shows.
+ * A typical tutorial application: a word count, a windowed word count, and a join of orders with customers. Caching is off, so
+ * that every change of a count is in the output and can be checked.
+ *
+ * <p>Arguments: bootstrap servers, application id, state directory.
  */
 final class StreamsProgram {
     static final String LINES = "lines";
     static final String CUSTOMERS = "customers";
     static final String ORDERS = "orders";
     static final Duration WINDOW = Duration.ofSeconds(10);
-    /** Events may be as late as they like: which ones came late would differ from run to run. */
+    /** Long enough that no event is dropped as late. The late events would differ between runs. */
     private static final Duration GRACE = Duration.ofDays(1);
 
     private StreamsProgram() {}
@@ -66,7 +67,7 @@ final class StreamsProgram {
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "200");
         settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
-        // Whoever is killed is missed soon.
+        // Detect a killed instance quickly.
         settings.put(StreamsConfig.consumerPrefix(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG), "6000");
         settings.put(StreamsConfig.consumerPrefix(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG), "1000");
         settings.put(StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), "10000");

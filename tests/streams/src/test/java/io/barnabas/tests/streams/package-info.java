@@ -1,5 +1,5 @@
 /**
- * Kafka Streams applications on a cluster of ours: Apache's libraries as published, nothing adapted. The applications run
- * in processes of their own, on the class path of one release each; the tests kill them and the brokers, and count.
+ * Tests of Apache's unmodified Kafka Streams libraries on a Barnabas cluster. Each application runs in its own process with one
+ * release. The tests kill applications and brokers, and check the counts.
  */
 package io.barnabas.tests.streams;

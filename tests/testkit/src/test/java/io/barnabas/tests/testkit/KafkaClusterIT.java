@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The cluster as a plain object, and what it leaves in the JVM of the test. */
+/** Tests the cluster as a plain object, and its side effects on the JVM of the test. */
 class KafkaClusterIT {
     @Test
     void shouldRunWithoutAnExtension() throws Exception {
@@ -61,7 +61,7 @@ class KafkaClusterIT {
         }
     }
 
-    /** Client and broker have their own native libraries for compression, of different releases. */
+    /** The client and the broker each load their own release of the native compression libraries. */
     @Test
     void shouldAcceptCompressedRecords() throws Exception {
         try (KafkaCluster kafka = KafkaCluster.start()) {

@@ -1,2 +1,2 @@
-/** Tests as an application has them. The examples in {@code docs/testing.md} are from here. */
+/** Tests that use the test kit as an application would. The examples in {@code docs/testing.md} come from here. */
 package io.barnabas.tests.testkit;

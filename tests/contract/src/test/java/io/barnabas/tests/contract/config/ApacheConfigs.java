@@ -18,7 +18,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.storage.internals.log.LogConfig;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** What Apache Kafka 3.9.1's broker says about configuration, in Java collections. */
+/** Calls the configuration classes of Apache Kafka's broker and returns the results as Java collections. */
 final class ApacheConfigs {
     static final ConfigDef BROKER = KafkaConfig.configDef();
     static final ConfigDef TOPIC = LogConfig.configDefCopy();
@@ -48,7 +48,7 @@ final class ApacheConfigs {
         return new TreeSet<>(CollectionConverters.asJava((scala.collection.Set<String>) set));
     }
 
-    /** The value a key gets from a text: of the class ours would have, or the message of the refusal. */
+    /** Parses the value of a key with Apache's code. Returns the value in our representation, or the error message. */
     static Object parse(ConfigDef def, String name, String text) {
         ConfigDef.ConfigKey key = def.configKeys().get(name);
         try {
@@ -62,7 +62,7 @@ final class ApacheConfigs {
         }
     }
 
-    /** A value of Apache's as ours would be: secrets as text, classes as names. */
+    /** Converts a value of Apache's to our representation: passwords become strings, and classes become names. */
     static Object plain(Object value) {
         if (value instanceof Password password) {
             return password.value();

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
 
-/** Our definitions of the 329 broker keys and 36 topic keys beside Apache Kafka 3.9.2's own. */
+/** Compares our definitions of the broker and topic keys with Apache Kafka's. */
 class ConfigDefContractTest {
     private static final List<String> WORDS = List.of(
             "",
@@ -213,7 +213,7 @@ class ConfigDefContractTest {
     private static void compare(
             org.apache.kafka.common.config.ConfigDef theirs, ConfigDef ours, String word, List<String> differences) {
         for (ConfigKey key : ours.keys().values()) {
-            // Apache loads the class; here it stays a name. Voters are checked more loosely by their form.
+            // Apache loads classes, but we keep only their names. We also validate voters less strictly.
             if (key.type() == ConfigType.CLASS || key.name().startsWith("controller.quorum.")) {
                 continue;
             }

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** Whole configurations, read by us and by Apache Kafka 3.9.1's KafkaConfig. */
+/** Compares how our KafkaConfig and Apache Kafka's read complete configurations. */
 class KafkaConfigContractTest {
-    /** Settings beside zookeeper.connect; separated by semicolons. */
+    /** Each string has the settings other than zookeeper.connect, separated by semicolons. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -1,2 +1,2 @@
-/** Apache Kafka's own configuration classes beside ours: the same keys, the same values, the same refusals. */
+/** Compares our configuration classes with Apache Kafka's: keys, values and errors. */
 package io.barnabas.tests.contract.config;

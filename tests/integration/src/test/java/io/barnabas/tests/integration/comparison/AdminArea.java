@@ -23,8 +23,8 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 
 /**
- * Topics that come, grow and go, and their settings, good and bad. A request has one mistake at most: of two, either may be
- * named in the answer.
+ * Creates, expands, configures and deletes topics, with valid and invalid requests. A request has at most one mistake, because a
+ * broker may report either of two.
  */
 final class AdminArea implements Area {
     private static final int NAMES = 6;
@@ -114,7 +114,7 @@ final class AdminArea implements Area {
 
     private Step changeSome(String topic) {
         var configs = new IncrementalAlterConfigsRequestData.AlterableConfigCollection();
-        // Set, delete, append, subtract, and one that does not exist.
+        // The operations are set, delete, append, subtract, and an invalid one.
         byte operation = (byte) (!existing.contains(topic) || choices.percent(70) ? 0 : choices.between(0, 4));
         someSettings(existing.contains(topic) && operation == 0)
                 .forEach((key, value) -> configs.add(new IncrementalAlterConfigsRequestData.AlterableConfig()

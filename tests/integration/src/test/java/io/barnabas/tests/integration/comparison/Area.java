@@ -2,7 +2,7 @@ package io.barnabas.tests.integration.comparison;
 
 import java.util.List;
 
-/** A part of the protocol, from which steps are drawn. */
+/** Generates random steps for one part of the protocol. */
 interface Area {
     String ALL = "produce,log,compaction,groups,admin,broker";
 

@@ -14,15 +14,15 @@ import org.apache.kafka.common.record.SimpleRecord;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.utils.Crc32C;
 
-/** Batches of records by chance: good ones, and such as no client should send. */
+/** Generates random record batches, valid and invalid. */
 final class Batches {
-    /** An hour before the test, so that no record's time is taken for the clock's, and no producer is too old to be known. */
+    /** An hour before the test. Record timestamps then differ from the broker's clock, and no producer expires. */
     static final long FIRST_TIME = System.currentTimeMillis() - 3_600_000;
 
-    /** All records' times lie within so many milliseconds after it. */
+    /** All record timestamps are within this many milliseconds after {@link #FIRST_TIME}. */
     static final long LONGEST = 10_000;
 
-    /** Where a batch's fields stand, bytes from its beginning. */
+    /** Byte positions of the fields in a batch. */
     private static final int LENGTH = 8;
 
     private static final int MAGIC = 16;
@@ -77,11 +77,11 @@ final class Batches {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The batch with one thing wrong, or more than one batch. */
+    /** Returns the batch with one defect, or more than one batch. */
     MemoryRecords odd(MemoryRecords good) {
         ByteBuffer batch = ByteBuffer.allocate(good.sizeInBytes());
         batch.put(good.buffer()).flip();
-        // The only thing wrong shall be the next one, or the answer depends on what is looked at first.
+        // The batch must have only one defect. Otherwise the response depends on the order of the checks.
         batch.putLong(0, 0);
         switch (choices.between(0, 13)) {
             case 0 -> batch.putInt(CRC, batch.getInt(CRC) + 1);
@@ -101,14 +101,14 @@ final class Batches {
                 batch.putLong(MAX_TIMESTAMP, choices.oneOf(-1L, 0L, Long.MAX_VALUE, FIRST_TIME + 400));
                 seal(batch);
             }
-            // Codec, type of timestamps, transactional, control, delete horizon, and a bit that has no meaning.
+            // The bits are codec, timestamp type, transactional, control, delete horizon, and an unused one.
             case 9, 10 -> {
                 int bit = choices.oneOf(0, 1, 2, 3, 4, 5, 6, 7);
                 batch.putShort(ATTRIBUTES, (short) (batch.getShort(ATTRIBUTES) ^ 1 << bit));
                 seal(batch);
             }
             default -> {
-                // Of records without compression, Apache does not check everything that consumers rely on.
+                // For uncompressed records, Apache does not validate everything that consumers rely on.
                 if ((batch.getShort(ATTRIBUTES) & CODEC_BITS) != 0) {
                     int at = choices.between(RECORDS, batch.limit() - 1);
                     batch.put(at, (byte) choices.between(-128, 127));

@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
-/** Stops and kills of the broker, and reads of what it still has afterwards. */
+/** Stops or kills the broker, and reads its data after the restart. */
 final class BrokerArea implements Area {
     /** A restart takes as long as some hundred requests. */
     private static final int RESTARTS_PERCENT = 2;

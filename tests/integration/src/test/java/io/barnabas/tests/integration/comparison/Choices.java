@@ -3,7 +3,7 @@ package io.barnabas.tests.integration.comparison;
 import java.util.List;
 import java.util.Random;
 
-/** Chance, from a seed. */
+/** Random choices from a seed. */
 final class Choices {
     private final Random random;
 

@@ -15,15 +15,12 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterC
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfigCollection;
 
-/**
- * Writes to a compacted topic, and lets the cleaner run at chosen moments only: the result depends on where a cleaning
- * ends.
- */
+/** Writes to a compacted topic. The cleaner runs only at chosen moments, because the result depends on where a cleaning ends. */
 final class CompactionArea implements Area {
     private static final String TOPIC = "topic-compacted";
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int TOPIC_RESOURCE = 2;
-    /** No log is dirtier than this. */
+    /** A dirty ratio that no log exceeds. */
     private static final String NEVER = "1.0";
 
     private final World world;

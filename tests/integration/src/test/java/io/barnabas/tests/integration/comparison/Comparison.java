@@ -10,9 +10,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Plays the steps of one seed to both brokers, until they differ. */
+/** Runs the steps of one seed against both brokers until their responses differ. */
 final class Comparison implements AutoCloseable {
-    /** What steps are about: topic-1, topic-compacted, topic-admin-2, group-3. */
+    /** Matches the names of topics and groups: topic-1, topic-compacted, topic-admin-2, group-3. */
     private static final Pattern NAME = Pattern.compile("\\b(topic(-[a-z]+)?|group)(-\\d+)?\\b");
 
     /** UNKNOWN_SERVER_ERROR and CORRUPT_MESSAGE. */
@@ -59,7 +59,7 @@ final class Comparison implements AutoCloseable {
         step.agreed(expected);
     }
 
-    /** Where Apache's broker fails without a reason, or finds a damaged batch, ours may name another error and the reason. */
+    /** If Apache's broker returns an unspecific error or reports a corrupt batch, ours may return another error and a message. */
     private static boolean isAlike(String expected, String ours) {
         return expected.equals(ours)
                 || VAGUE.matcher(expected).find() && withoutErrors(expected).equals(withoutErrors(ours));

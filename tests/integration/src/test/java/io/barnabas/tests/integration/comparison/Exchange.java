@@ -3,12 +3,12 @@ package io.barnabas.tests.integration.comparison;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What was asked and what was answered, as text that can be compared.
+ * A request and its response as comparable text.
  *
- * @param response the answer itself; null if the step was not a request, or the connection was closed
+ * @param response the response message. Null if the step was not a request or the connection was closed
  */
 record Exchange(String request, String answer, ApiMessage response) {
-    /** The same, with a name that the request itself does not have. */
+    /** Returns a copy whose request text starts with the name. */
     Exchange about(String name) {
         return new Exchange(name + " " + request, answer, response);
     }

@@ -15,10 +15,10 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 
-/** A group as its members know it. They are named by their place; their ids are other ones in each broker. */
+/** The client-side state of a group. Its members have fixed names, because their member ids differ between the brokers. */
 final class Group {
     private static final int MOST_MEMBERS = 4;
-    /** Longer than a test, which sends no heartbeats in time. */
+    /** Longer than a test, because the test sends no regular heartbeats. */
     private static final int TIMEOUT_MS = 300_000;
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -40,7 +40,7 @@ final class Group {
         return name;
     }
 
-    /** Perhaps one that has left, or has never been there. */
+    /** Returns a random member, or sometimes an unknown one. */
     String someMember() {
         return members.isEmpty() || choices.percent(5) ? name + "-stranger" : choices.oneOf(members);
     }
@@ -49,7 +49,7 @@ final class Group {
         return choices.percent(90) ? generation : generation + choices.oneOf(-1, 1);
     }
 
-    /** Not the oldest, which leads: who leads next is a matter of Apache's hash maps. */
+    /** Picks a member to leave. It avoids the leader (the oldest), because Apache chooses the next leader in hash map order. */
     String leaver() {
         int number = choices.between(0, Math.max(0, members.size() - 2));
         return members.isEmpty() ? someMember() : members.remove(number);
@@ -59,7 +59,7 @@ final class Group {
         return members.size() == MOST_MEMBERS;
     }
 
-    /** A new member joins, all others join again, and the leader gives everybody something. */
+    /** A new member joins, the others rejoin, and the leader sends an assignment for each. */
     Step rebalance() {
         members.add(0, name + "-member-" + joined++);
         List<String> joining = List.copyOf(members);
@@ -92,7 +92,7 @@ final class Group {
         for (int i = 0; i < joining.size(); i++) {
             connections.get(i).send(request.setMemberId(side.memberId(joining.get(i))), JOIN_VERSION);
             if (i == 0 && joining.size() > 1) {
-                // Before the group knows of the new member, it would send the others away with the old assignment.
+                // If the others rejoined before the new member is known, they would get the old assignment.
                 Await.until("the group waits for its members", LIMIT, () -> isWaitingFor(side, joining.size()));
             }
         }

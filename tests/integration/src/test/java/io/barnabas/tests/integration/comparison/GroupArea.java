@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 
-/** Consumer groups of the classic protocol: members that come and go, their offsets, and questions about them. */
+/** Steps for consumer groups of the classic protocol: joins, leaves, offset commits and queries. */
 final class GroupArea implements Area {
     private static final int GROUPS = 3;
     private static final int FIRST_LEAVE_BY_LIST = 3;
@@ -42,7 +42,7 @@ final class GroupArea implements Area {
     @Override
     public Step next() {
         if (restarts < world.restarts()) {
-            // Members that had left are back, and nobody speaks for them. These groups are only looked at from now on.
+            // A restart restores members that had left. The old groups are only queried from now on.
             restarts = world.restarts();
             newGroups();
         }

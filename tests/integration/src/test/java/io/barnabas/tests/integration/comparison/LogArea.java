@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.MutableRecordBatch;
 
-/** Reading logs and deleting from them. */
+/** Steps that read logs and delete records. */
 final class LogArea implements Area {
     private static final int FIRST_FETCH_BY_ID = 13;
     private static final int WHOLE = 1_000_000;
@@ -46,7 +46,7 @@ final class LogArea implements Area {
             case 1 -> endOfEpoch(topic.name(), partition);
             case 2 -> world.isForgotten(topic.name(), partition) ? everything() : producers(topic.name(), partition);
             case 3, 4 -> listOffsets(topic.name(), partition);
-            // An answer ends with its segment, and where that ends depends on batches that were refused.
+            // A fetch response ends at a segment boundary, and the boundaries depend on rejected batches.
             default -> topic.segmented() ? everything() : fetch(topic.name(), partition);
         };
     }
@@ -78,7 +78,7 @@ final class LogArea implements Area {
         };
     }
 
-    /** All records of some partition, as a new consumer reads them. */
+    /** Reads all records of a random partition, like a new consumer. */
     Step everything() {
         Topic topic = choices.oneOf(world.topics());
         return everythingOf(topic.name(), choices.between(0, topic.partitions() - 1));
@@ -121,7 +121,7 @@ final class LogArea implements Area {
                 ? choices.between(-6, -1)
                 : Batches.FIRST_TIME + choices.between(-10, world.lastOffset(topic, partition) + 10);
         if ((time > 0 || time == MAX_TIMESTAMP) && world.isCut(topic, partition)) {
-            // Apache finds deleted records, and misses others because of them.
+            // Apache's lookup by timestamp finds deleted records, and misses others because of them.
             time = LATEST;
         }
         ListOffsetsPartition asked =

@@ -4,7 +4,7 @@ import io.barnabas.tests.integration.comparison.World.Topic;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 
-/** Writing without transactions: plain and idempotent batches. */
+/** Steps that write plain and idempotent batches, without transactions. */
 final class ProduceArea implements Area {
     private final World world;
     private final Choices choices;

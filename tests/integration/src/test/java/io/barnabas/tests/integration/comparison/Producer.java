@@ -7,11 +7,11 @@ import java.util.Map;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.record.MemoryRecords;
 
-/** A producer with an id, and what it has sent. */
+/** A producer with an id, and the batches that it has sent. */
 final class Producer {
     private static final int REMEMBERED = 8;
 
-    /** What a batch says about its producer. */
+    /** The producer fields of a batch. */
     record Stamp(long id, short epoch, int sequence, boolean transactional) {
         static final Stamp NONE = new Stamp(-1, (short) -1, -1, false);
     }
@@ -52,7 +52,7 @@ final class Producer {
 
     /** The stamp of the next batch for a partition; sometimes a wrong one. */
     Stamp next(String partition) {
-        // Numbers begin anywhere and go on with 0 after the greatest.
+        // Some sequences start near the maximum, so that they wrap around to 0.
         int sequence = sequences.computeIfAbsent(
                 partition, first -> choices.percent(90) ? 0 : Integer.MAX_VALUE - choices.between(0, 5));
         if (choices.percent(6)) {

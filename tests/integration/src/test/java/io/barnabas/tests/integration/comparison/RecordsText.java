@@ -8,7 +8,7 @@ import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.MutableRecordBatch;
 import org.apache.kafka.common.record.Record;
 
-/** Batches of records as text: all that their headers say, and every record. */
+/** Formats record batches as text, with all header fields and all records. */
 final class RecordsText {
     private static final int LONGEST = 12;
 

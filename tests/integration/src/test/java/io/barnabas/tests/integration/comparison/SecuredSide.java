@@ -120,7 +120,7 @@ final class SecuredSide implements AutoCloseable {
         get(admin.createAcls(acls).all());
     }
 
-    /** Returns when the broker knows the last of the ACLs: it learns of them in their order. */
+    /** Waits until the broker knows all ACLs. */
     void awaitPermissions() {
         int expected = PermissionMatrix.CLIENTS.stream()
                 .mapToInt(client -> PermissionMatrix.acls(client).size())

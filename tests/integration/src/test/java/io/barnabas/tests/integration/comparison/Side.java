@@ -25,18 +25,18 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** One of the two brokers, and what it calls the things that steps have a name for. */
+/** One of the two brokers. It maps the names that steps use to the ids in this broker. */
 final class Side implements AutoCloseable {
     private static final int EARLIEST = -2;
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** A coordinator that is loading or busy, or a topic on its way out: clients ask again, and so do we. */
+    /** Responses that are retried, as clients do: a loading or busy coordinator, or a topic that is being deleted. */
     private static final Pattern NOT_YET = Pattern.compile("errorCode=(14|15|16|51)\\b|(marked|queued) for deletion");
 
     private static final String[] SETTINGS = {
         "offsets.topic.num.partitions=1",
         "transaction.state.log.num.partitions=1",
         "zookeeper.session.timeout.ms=6000",
-        // What is deleted for its age goes at a moment of the broker's choice.
+        // Disable retention, because its timing would differ between the brokers.
         "log.retention.check.interval.ms=100000000",
         "log.cleaner.backoff.ms=100"
     };
@@ -65,7 +65,7 @@ final class Side implements AutoCloseable {
         return broker;
     }
 
-    /** After a start: returns when the broker leads all partitions of the topics, and coordinates groups. */
+    /** Reconnects after a start. Waits until the broker leads all partitions of the topics and coordinates groups. */
     void reconnect(List<String> topics) {
         connections.values().forEach(WireClient::close);
         connections.clear();
@@ -82,12 +82,12 @@ final class Side implements AutoCloseable {
                             .allMatch(topic -> topic.errorCode() == 0
                                     && topic.partitions().stream().allMatch(each -> each.errorCode() == 0));
         });
-        // The first makes the topic of offsets, the second is answered when it has been loaded.
+        // The first request creates the offsets topic. The second succeeds once that topic is loaded.
         ask(new FindCoordinatorRequestData().setKey("group"), 1);
         ask(new DescribeGroupsRequestData().setGroups(List.of("group")), 1);
     }
 
-    /** Asks over the connection that all share who do not wait for each other. */
+    /** Sends a request on the shared connection. Requests that wait for each other need their own connections. */
     Exchange ask(ApiMessage request, int version) {
         return ask("everybody", request, version);
     }
@@ -125,12 +125,12 @@ final class Side implements AutoCloseable {
         return transcript.of(message, version);
     }
 
-    /** A connection of that name, which is also the client's id. */
+    /** Returns the connection with this name. The name is also its client id. */
     WireClient connection(String name) {
         return connections.computeIfAbsent(name, missing -> new WireClient(broker.port(), missing));
     }
 
-    /** The topic's id; a chance one if there is no such topic. */
+    /** Returns the topic id that the broker reports in its metadata. */
     Uuid topicId(String topic) {
         MetadataResponseData metadata = (MetadataResponseData) connection("everybody")
                 .ask(new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic))), 12);

@@ -3,15 +3,15 @@ package io.barnabas.tests.integration.comparison;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Something that is done to both brokers. All its choices were made before. */
+/** An action that runs against both brokers. Its random choices are made before it runs. */
 interface Step {
-    /** Does it to one broker, and tells what was asked and what came of it. */
+    /** Runs the step against one broker and returns the request and the response. */
     Exchange play(Side side);
 
-    /** Both brokers gave this answer: what later steps should know of it. */
+    /** Called when both brokers gave this response. Updates the state for later steps. */
     default void agreed(Exchange exchange) {}
 
-    /** A request. Both brokers' answer, if there is one, is given to {@code agreed}. */
+    /** Returns a step that sends a request. If both brokers give the same response, it is passed to {@code agreed}. */
     static Step ask(ApiMessage request, int version, Consumer<ApiMessage> agreed) {
         return new Step() {
             @Override

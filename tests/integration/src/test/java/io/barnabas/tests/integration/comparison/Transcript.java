@@ -13,13 +13,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.BaseRecords;
 
 /**
- * Messages to and from one broker as text that can be compared with the other's. Whatever may differ between two correct
- * brokers is replaced here:
+ * Converts the messages of one broker to text that can be compared with the other's. It normalizes everything that may differ
+ * between two correct brokers:
  * <ul>
- *   <li>ids that a broker makes by chance (topics, members, cluster, fetch sessions): by names, in order of appearance;
- *   <li>the broker's port, and the times it reads off its clock;
- *   <li>the order of lists: Apache's is that of its hash maps;
- *   <li>whether there is no list of aborted transactions, or an empty one.
+ *   <li>Random ids (topics, members, cluster, fetch sessions) become names, in order of appearance.
+ *   <li>The broker's port and the times from its clock become placeholders.
+ *   <li>Lists are sorted, because Apache returns them in hash map order.
+ *   <li>A null list of aborted transactions becomes an empty list.
  * </ul>
  */
 final class Transcript {
@@ -48,11 +48,11 @@ final class Transcript {
         text = text.replace("port=" + port, "port=PORT");
         text = text.replace("abortedTransactions=null", "abortedTransactions=[]");
         text = TIME.matcher(text).replaceAll(time -> time(Long.parseLong(time.group())));
-        // What has a name already is sorted by it; what has none gets one by its place.
+        // Replace known ids before sorting. New ids then get their names in sorted order.
         return named(Unordered.of(ID.matcher(text).replaceAll(id -> names.getOrDefault(id.group(), id.group()))));
     }
 
-    /** Times of records count from the first one; later ones are read off a clock. */
+    /** Makes record timestamps relative to the first one. Later times come from a clock and become a placeholder. */
     private static String time(long time) {
         return time > Batches.FIRST_TIME + Batches.LONGEST ? "TIME" : "T+" + (time - Batches.FIRST_TIME);
     }

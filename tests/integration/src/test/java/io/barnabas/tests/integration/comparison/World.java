@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCol
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfigCollection;
 
-/** What the steps so far have made, the same in both brokers. Later steps choose from it. */
+/** The state that the steps have created so far, which is the same in both brokers. Later steps choose from it. */
 final class World {
     private static final int TOPICS = 4;
 
@@ -39,7 +39,7 @@ final class World {
         return topics;
     }
 
-    /** About the last offset of a partition. */
+    /** Returns the approximate last offset of a partition. */
     int lastOffset(String topic, int partition) {
         return lastOffsets.getOrDefault(topic + "-" + partition, 0);
     }
@@ -59,12 +59,12 @@ final class World {
         return restarts;
     }
 
-    /** Whether a kill may bring deleted records back: when that is written down depends on the time. */
+    /** Whether records were deleted since the last start. A kill may restore them, depending on the time of the checkpoint. */
     boolean isCutSinceStart() {
         return cutSinceStart;
     }
 
-    /** Those that have an id. */
+    /** Returns the producers that have an id. */
     List<Producer> producers() {
         return producers;
     }
@@ -74,7 +74,7 @@ final class World {
         return cut.contains(topic + "-" + partition);
     }
 
-    /** Whether Apache's broker may have forgotten producers: it does when it stops, with those of deleted records. */
+    /** Whether Apache's broker may have lost producer state. A restart drops the producers of deleted records. */
     boolean isForgotten(String topic, int partition) {
         return restarts > 0 && isCut(topic, partition);
     }

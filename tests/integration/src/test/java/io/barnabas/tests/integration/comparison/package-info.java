@@ -1,5 +1,5 @@
 /**
- * The same random steps, sent to a broker of Apache Kafka and to ours, have to get the same answers. A seed names the
- * steps. What may differ is replaced in {@link io.barnabas.tests.integration.comparison.Transcript} and nowhere else.
+ * Sends the same random steps to an Apache Kafka broker and to ours, and compares the responses. A seed determines the steps.
+ * Only {@link io.barnabas.tests.integration.comparison.Transcript} replaces values that may differ.
  */
 package io.barnabas.tests.integration.comparison;

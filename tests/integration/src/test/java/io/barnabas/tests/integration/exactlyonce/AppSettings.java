@@ -3,12 +3,12 @@ package io.barnabas.tests.integration.exactlyonce;
 import java.util.List;
 
 /**
- * What a {@link TransactionalApp} is told on its command line.
+ * The command-line arguments of a {@link TransactionalApp}.
  *
- * @param library whose clients it works with
+ * @param library the client library
  * @param bootstrap the brokers
  * @param stage its consumer group, and the key of its records in the topic {@link #AUDIT}
- * @param transactionalId what it writes as
+ * @param transactionalId the transactional id of its producer
  * @param run how many processes had this transactional id before
  * @param input the topic it reads
  * @param output the topic it writes
@@ -25,7 +25,7 @@ record AppSettings(
         String output,
         int partitions,
         String codec) {
-    /** Where every transaction of every stage leaves one record. */
+    /** The topic to which every transaction of every stage writes one record. */
     static final String AUDIT = "audit";
 
     List<String> arguments() {

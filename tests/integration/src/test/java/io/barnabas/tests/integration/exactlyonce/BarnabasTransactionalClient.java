@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Our client library. */
+/** A {@link TransactionalClient} that uses our client library. */
 final class BarnabasTransactionalClient implements TransactionalClient {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
@@ -107,7 +107,7 @@ final class BarnabasTransactionalClient implements TransactionalClient {
                 return Verdict.FENCED;
             }
         }
-        // Where there is nothing to abort any more, the attempt fails with the reason.
+        // If the transaction cannot be aborted any more, the abort itself fails with the reason.
         return failure instanceof AuthorizationException || failure instanceof IllegalStateException
                 ? Verdict.FATAL
                 : Verdict.ABORT;

@@ -3,9 +3,9 @@ package io.barnabas.tests.integration.exactlyonce;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How applications configure their clients, of whichever library: what is asked for by name is Kafka's. */
+/** The client settings of the applications. All libraries use Kafka's setting names. */
 final class ClientConfigs {
-    /** After which the coordinator aborts a transaction. */
+    /** The coordinator aborts a transaction after this time. */
     static final int TRANSACTION_TIMEOUT_MS = 8_000;
 
     private ClientConfigs() {}
@@ -29,7 +29,7 @@ final class ClientConfigs {
         configs.put("session.timeout.ms", "4000");
         configs.put("heartbeat.interval.ms", "500");
         configs.put("default.api.timeout.ms", "20000");
-        // Some records in a transaction, and not a transaction for each.
+        // Fetch several records per transaction.
         configs.put("fetch.min.bytes", "16384");
         configs.put("fetch.max.wait.ms", "200");
         configs.put("max.poll.records", "100");

@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * Compares what a stage read with what it wrote. All wrongs are gathered, with where they are, before the test fails.
- */
+/** Compares the input of a stage with its output. It collects all violations with their positions before the test fails. */
 final class ExactlyOnceChecker {
     private static final int SHOWN = 25;
 
@@ -21,12 +19,12 @@ final class ExactlyOnceChecker {
     private final Map<TopicPartition, List<ConsumerRecord<String, String>>> committed;
     private final Map<TopicPartition, List<ConsumerRecord<String, String>>> everything;
 
-    /** Where a record was read. */
+    /** The position of an input record. */
     private record Source(int partition, long offset) {}
 
     /**
-     * @param committed what read_committed shows of all topics
-     * @param everything what read_uncommitted shows of them
+     * @param committed the records of all topics with read_committed
+     * @param everything the records of all topics with read_uncommitted
      */
     ExactlyOnceChecker(
             Map<TopicPartition, List<ConsumerRecord<String, String>>> committed,
@@ -44,10 +42,10 @@ final class ExactlyOnceChecker {
     }
 
     /**
-     * Every record of the input is in the output once and in its order, in whole transactions that were to be committed,
-     * and the group's offsets say the same.
+     * Checks that every input record is in the output once and in order. The output must consist of complete transactions that
+     * the application meant to commit. The group's offsets must be at the end of the input.
      *
-     * @param offsets what the stage's group has committed, by partition of its input
+     * @param offsets the committed offsets of the stage's group, by input partition
      */
     ExactlyOnceChecker checkStage(String group, String input, String output, Map<Integer, Long> offsets) {
         Map<Source, ConsumerRecord<String, String>> inputs = new HashMap<>();
@@ -99,7 +97,7 @@ final class ExactlyOnceChecker {
                 : input.partition() + ":" + input.value();
     }
 
-    /** Records of one partition of the input, and so those of one key, keep their order in each of the output's. */
+    /** Checks that the records of each input partition, and of each key, keep their order in each output partition. */
     private void checkOrder(List<ConsumerRecord<String, String>> outputs) {
         Map<List<Integer>, Long> last = new HashMap<>();
         Map<String, Integer> lastOfKey = new HashMap<>();
@@ -109,7 +107,7 @@ final class ExactlyOnceChecker {
             if (before != null && before > made.sourceOffset()) {
                 wrong.add("source offset " + before + " stands before " + shown(output));
             }
-            // Through all stages: the number that the producer at the beginning gave it.
+            // The number from the source producer checks the order across all stages.
             int number = Integer.parseInt(made.origin().substring(made.origin().indexOf(':') + 1));
             Integer earlier = lastOfKey.put(output.key(), number);
             if (earlier != null && earlier >= number) {
@@ -118,7 +116,7 @@ final class ExactlyOnceChecker {
         }
     }
 
-    /** Each transaction is there with all its records in both topics, or not at all. */
+    /** Checks that each transaction has all its records in both topics, or none. */
     private void checkTransactions(String group, List<ConsumerRecord<String, String>> outputs) {
         Map<String, Integer> sizes = new HashMap<>();
         Map<String, Set<Integer>> partitions = new HashMap<>();
@@ -159,7 +157,7 @@ final class ExactlyOnceChecker {
         }
     }
 
-    /** The log holds more than what is committed, of other transactions and only of them; and not one record more of those. */
+    /** Checks that the log has aborted records, and that none of them belongs to a committed transaction. */
     private void checkAborted(String output) {
         Set<String> visible = of(committed, output).stream()
                 .map(record -> Transformed.parse(record.value()).transaction())

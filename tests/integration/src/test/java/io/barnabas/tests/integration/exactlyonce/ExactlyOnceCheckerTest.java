@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The checker sees each kind of wrong. */
+/** Checks that the checker detects each kind of violation. */
 class ExactlyOnceCheckerTest {
     private final Map<TopicPartition, List<ConsumerRecord<String, String>>> committed =
             new TreeMap<>(TopicReader.ORDER);
@@ -21,7 +21,7 @@ class ExactlyOnceCheckerTest {
             new TreeMap<>(TopicReader.ORDER);
     private Map<Integer, Long> offsets = Map.of(0, 4L);
 
-    /** Four records, two transactions over two partitions; between them one that was aborted. */
+    /** Creates four records in two committed transactions over two partitions, with an aborted transaction between them. */
     @BeforeEach
     void setUp() {
         for (int i = 0; i < 4; i++) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionState;
 
-/** What happens to brokers and to applications while records flow. Each fault ends with every stage at work again. */
+/** Injects faults into brokers and applications under load. After each fault, waits until every stage makes progress. */
 final class ExactlyOnceFaults {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PROGRESS = 60;
@@ -50,7 +50,7 @@ final class ExactlyOnceFaults {
         kill("coordinator of the group " + stage.group(), coordinator("__consumer_offsets", stage.group()));
     }
 
-    /** Both at once: the application and the broker that would have to abort its transaction. */
+    /** Kills an application and its transaction coordinator at the same time. */
     void killApplicationWithItsCoordinator() {
         Member member = anyMember(anyStage());
         int id = coordinator("__transaction_state", member.transactionalId());
@@ -70,7 +70,7 @@ final class ExactlyOnceFaults {
         pipeline.awaitMore(PROGRESS);
     }
 
-    /** A new process takes the transactional id and the partitions over; then the old one wakes up and goes on. */
+    /** Pauses an application while a new process takes its transactional id and partitions. The old process must be fenced. */
     void pauseApplication() {
         Member member = anyMember(anyStage());
         say("SIGSTOP of " + member.transactionalId());
@@ -86,8 +86,8 @@ final class ExactlyOnceFaults {
     }
 
     /**
-     * Nobody takes the place of an application that is silent for so long that its group goes on without it. When it wakes
-     * up it still has its transactional id and goes on with what it was at; that must come to nothing.
+     * Pauses an application until its group removes it. No process replaces it, so it resumes with a valid transactional id. Its
+     * unfinished transaction must have no effect.
      */
     void pauseMember() {
         Stage stage = pipeline.stage(0);
@@ -112,8 +112,8 @@ final class ExactlyOnceFaults {
     }
 
     /**
-     * Decided, but not everywhere told: one leader does not answer the coordinator's markers, and then the coordinator is
-     * gone; whoever loads the transaction must bring it to its end.
+     * Pauses a partition leader so that it does not get its marker, then kills the coordinator. The new coordinator must complete
+     * the decided transaction.
      */
     void killCoordinatorBetweenMarkers() {
         Stage stage = anyStage();
@@ -125,7 +125,7 @@ final class ExactlyOnceFaults {
                 .findFirst()
                 .orElse(-1);
         if (silent < 0) {
-            return; // the coordinator leads everything: there is no other to be silent
+            return; // the coordinator leads all partitions, so no other leader can be paused
         }
         say("SIGSTOP of broker " + silent + ", then kill -9 of coordinator " + coordinator + " of "
                 + member.transactionalId());
@@ -148,7 +148,7 @@ final class ExactlyOnceFaults {
         awaitWhole();
     }
 
-    /** An application that is silent longer than its transaction may take: the coordinator aborts it. */
+    /** Leaves a transaction open until it times out and the coordinator aborts it. */
     void leaveOpen() {
         Member member = anyMember(anyStage());
         say(member.transactionalId() + " leaves a transaction open");
@@ -170,7 +170,7 @@ final class ExactlyOnceFaults {
         pipeline.awaitMore(PROGRESS);
     }
 
-    /** A broker that is silent for longer than its session, and comes back believing it leads. */
+    /** Pauses a leader for longer than its session timeout. It resumes as a stale leader. */
     void pauseLeader() {
         Stage stage = anyStage();
         int id = admin.leader(stage.output(), random.nextInt(Pipeline.PARTITIONS));
@@ -188,7 +188,7 @@ final class ExactlyOnceFaults {
         awaitWhole();
     }
 
-    /** What is in the page cache outlives the processes. */
+    /** Kills and restarts all brokers. Data in the page cache survives. */
     void killEveryBroker() {
         say("kill -9 of every broker");
         cluster.brokers().forEach(ClusterBroker::kill);
@@ -216,7 +216,7 @@ final class ExactlyOnceFaults {
     }
 
     private int coordinator(String topic, String name) {
-        // As every broker counts it.
+        // The same hash as in the broker.
         return admin.leader(
                 topic,
                 (name.hashCode() & Integer.MAX_VALUE) % admin.describe(topic).size());

@@ -23,10 +23,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three broker processes and a ZooKeeper, applications on Apache's clients 3.9 and 4.x and on ours that read, transform
- * and write in transactions, and every kind of death. In the end, what came in is compared with what went out.
+ * Tests exactly-once processing on three broker processes while brokers and applications are killed and paused. The applications
+ * read, transform and write in transactions. They use Apache's clients 3.9 and 4.x and ours. At the end, the input is compared
+ * with the output.
  *
- * <p>{@code -Deos.product=APACHE} plays it on Apache's brokers, {@code -Deos.seed=N} chooses the victims.
+ * <p>{@code -Deos.product=APACHE} runs the test on Apache's brokers. {@code -Deos.seed=N} selects the targets of the faults.
  */
 class ExactlyOnceIT {
     private static final int PER_SECOND = 80;
@@ -36,12 +37,12 @@ class ExactlyOnceIT {
         "replica.lag.time.max.ms=3000",
         "replica.socket.timeout.ms=3000",
         "controller.socket.timeout.ms=3000",
-        // The coordinators' logs are compacted all the while, and loaded so by whoever takes over.
+        // Compact the coordinators' logs continuously, so that a new coordinator loads a compacted log.
         "offsets.topic.segment.bytes=16384",
         "transaction.state.log.segment.bytes=16384",
         "log.cleaner.backoff.ms=1000",
         "log.cleaner.min.cleanable.ratio=0.2",
-        // How often it is looked for transactions that took too long.
+        // The interval of the check for timed-out transactions.
         "transaction.abort.timed.out.transaction.cleanup.interval.ms=500"
     };
 
@@ -51,7 +52,7 @@ class ExactlyOnceIT {
     @RegisterExtension
     final ClusterLogs logs = new ClusterLogs();
 
-    /** What is done to a pipeline. */
+    /** The faults to inject into a pipeline. */
     @FunctionalInterface
     private interface Story {
         void tell(ExactlyOnceFaults faults, Random random);
@@ -101,7 +102,7 @@ class ExactlyOnceIT {
         });
     }
 
-    /** It was no idle threat: the checkpoints of the cleaners name partitions of both coordinators' logs. */
+    /** Checks that compaction ran: the cleaner checkpoints must list partitions of both internal topics. */
     private static void assertCompacted(BrokerCluster cluster) {
         StringBuilder cleaned = new StringBuilder();
         for (ClusterBroker broker : cluster.brokers()) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Apache's kafka-clients, 3.9 or 4.x. */
+/** A {@link TransactionalClient} that uses Apache's kafka-clients 3.9 or 4.x. */
 final class KafkaTransactionalClient implements TransactionalClient {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 

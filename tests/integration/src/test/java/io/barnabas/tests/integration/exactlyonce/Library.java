@@ -35,7 +35,7 @@ public enum Library {
         return names.stream().map(Library::jars).collect(Collectors.joining(":"));
     }
 
-    /** Apache's copy of the library, whatever version it was published with. */
+    /** Returns the jars of a library in Apache's distribution, in any version. */
     private static String jars(String name) {
         try (Stream<Path> files = Files.list(Installation.HOME.resolve("tests/apache-kafka/target/libs"))) {
             return files.filter(file -> file.getFileName().toString().matches(name + "-[0-9].*\\.jar"))
@@ -46,9 +46,9 @@ public enum Library {
         }
     }
 
-    /** In an application's process: its clients. */
+    /** Creates the clients. Called in the application's process. */
     TransactionalClient open(AppSettings settings) {
-        // Each in a method of its own class: the other library is not on the class path.
+        // Each library has its own class, because the other library is not on the class path.
         return this == BARNABAS ? BarnabasTransactionalClient.open(settings) : KafkaTransactionalClient.open(settings);
     }
 }

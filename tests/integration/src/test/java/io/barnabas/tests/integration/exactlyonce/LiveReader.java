@@ -11,8 +11,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads committed records all the while: what is seen once, whoever leads, must stay, and nothing may appear before it
- * later. A broker that lets its consumers read too far shows here only.
+ * Reads committed records throughout the test. A record that it has read must stay, and no record may appear before it later.
+ * Only this reader detects a broker that exposes records too early.
  */
 final class LiveReader implements AutoCloseable {
     private static final int SHOWN = 20;
@@ -44,7 +44,7 @@ final class LiveReader implements AutoCloseable {
         }
     }
 
-    /** Stops, and compares what was seen with what a reader finds now. */
+    /** Stops reading and compares the records that were read with the current content of the topics. */
     void assertSaw(Map<TopicPartition, List<ConsumerRecord<String, String>>> now) {
         close();
         List<String> wrong = new ArrayList<>();

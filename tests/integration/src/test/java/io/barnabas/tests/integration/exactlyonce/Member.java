@@ -11,7 +11,7 @@ import java.util.Map;
 /** One transactional id of a stage, and the processes that have it one after the other. */
 final class Member implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** More ends than this, of processes nobody killed, are a fault of their own. */
+    /** The test fails if more processes than this exit without being killed. */
     private static final int DEATHS = 12;
 
     private final Path work;
@@ -29,7 +29,7 @@ final class Member implements AutoCloseable {
         return settings.transactionalId();
     }
 
-    /** Starts the next process, whatever the others are doing; waits for nothing. */
+    /** Starts the next process without waiting. Earlier processes may still run. */
     void start() {
         AppSettings now = new AppSettings(
                 settings.library(),
@@ -65,8 +65,8 @@ final class Member implements AutoCloseable {
     }
 
     /**
-     * Starts a process where the newest ended by itself, which faults of brokers may bring about: a transaction times out,
-     * or it is not known whether it was committed.
+     * Starts a new process if the latest one has exited by itself. Broker faults can cause such an exit: a transaction times out,
+     * or the result of a commit is unknown.
      */
     void tend() {
         if (process().isAlive()) {
@@ -93,7 +93,7 @@ final class Member implements AutoCloseable {
         return deaths;
     }
 
-    /** How many records all processes said to have committed. */
+    /** Returns the number of records that all processes reported as committed. */
     int committed() {
         return runs.stream()
                 .flatMap(run -> run.out().stream())
@@ -102,7 +102,7 @@ final class Member implements AutoCloseable {
                 .sum();
     }
 
-    /** How many transactions all processes said to have brought to this end. */
+    /** Returns the number of transactions that all processes reported with this result. */
     long transactions(String end) {
         return runs.stream()
                 .flatMap(run -> run.out().stream())
@@ -110,7 +110,7 @@ final class Member implements AutoCloseable {
                 .count();
     }
 
-    /** Has the newest process close its clients; returns when it has ended. */
+    /** Tells the latest process to close its clients, and waits until it exits. */
     void finish() {
         process().say("finish\n");
         int exit = process().awaitExit(LIMIT);

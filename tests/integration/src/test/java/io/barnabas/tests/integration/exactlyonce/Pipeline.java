@@ -20,13 +20,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A steady idempotent producer and stages of transactional applications behind it, each reading what the one before it
- * wrote: aborted transactions included, which it must not see.
+ * A steady idempotent producer followed by stages of transactional applications. Each stage reads the output of the previous one.
+ * That output includes aborted transactions, which the stage must not see.
  */
 public final class Pipeline implements AutoCloseable {
     static final int PARTITIONS = 4;
     private static final String SOURCE = "source";
-    /** Epochs that restarts and failures may take. */
+    /** The number of epoch bumps that restarts and failures may cause. */
     private static final int FEW = 20;
 
     private static final int FEW_PER_SECOND = 100;
@@ -41,10 +41,10 @@ public final class Pipeline implements AutoCloseable {
     private final LiveReader live;
 
     /**
-     * Makes the topics with three replicas and starts everything.
+     * Creates the topics with three replicas and starts the producer and the stages.
      *
-     * @param perSecond records a second
-     * @param libraries of each stage; the first has two applications
+     * @param perSecond records per second
+     * @param libraries the library of each stage. The first stage has two applications
      */
     Pipeline(Path work, BrokerCluster cluster, ClusterAdmin admin, int perSecond, List<Library> libraries) {
         this.work = work;
@@ -97,21 +97,21 @@ public final class Pipeline implements AutoCloseable {
         return topics;
     }
 
-    /** All topics that this writes or has written for it. */
+    /** Returns the pipeline's own topics and the two internal topics. */
     public List<String> topics() {
         List<String> topics = ownTopics();
         topics.addAll(List.of("__consumer_offsets", "__transaction_state"));
         return topics;
     }
 
-    /** Those of them that this has made. */
+    /** Returns the topics that the pipeline has created. */
     List<String> ownTopics() {
         List<String> topics = written();
         topics.add(SOURCE);
         return topics;
     }
 
-    /** Returns when every stage has committed so many more records than now. */
+    /** Waits until every stage has committed {@code records} more records. */
     public void awaitMore(int records) {
         List<Integer> goals =
                 stages.stream().map(stage -> stage.committed() + records).toList();
@@ -137,7 +137,7 @@ public final class Pipeline implements AutoCloseable {
         topics().forEach(admin::electPreferred);
     }
 
-    /** Sends no more, lets every stage read to its end, stops the applications, and compares everything. */
+    /** Stops the producer, waits until every stage has read its input, stops the applications, and checks the results. */
     public void finish() {
         Ledger ledger = producer.finish();
         assertTrue(ledger.failures().size() <= ledger.sent() / 20, () -> ledger + "\n" + cluster.state());
@@ -162,8 +162,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Nobody was offered the second protocol of transactions, by which a producer's epoch rises with each of them; by the
-     * first, it rises when a producer begins or is fenced.
+     * Checks that no producer used transaction protocol version 2, which bumps the epoch with every transaction. Version 1 bumps
+     * it only when a producer initializes or is fenced.
      */
     private void assertFirstProtocol() {
         for (Stage stage : stages) {
@@ -186,7 +186,7 @@ public final class Pipeline implements AutoCloseable {
         return TopicReader.read(cluster.bootstrap(), isolation, partitions);
     }
 
-    /** Returns the offsets of the stage's group once they say that everything there is was read. */
+    /** Waits until the stage's group has committed the end of its input, and returns the offsets. */
     private Map<Integer, Long> awaitDrained(Stage stage) {
         Map<Integer, Long> ends = new TreeMap<>();
         read("read_committed", TopicReader.partitions(List.of(stage.input()), PARTITIONS))

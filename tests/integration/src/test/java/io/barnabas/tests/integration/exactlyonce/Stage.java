@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Applications of one kind that share the work of reading one topic and writing another, as one consumer group with a
- * transactional id each.
+ * A group of applications that read one topic and write another. They form one consumer group, and each has its own transactional
+ * id.
  */
 final class Stage implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -18,7 +18,7 @@ final class Stage implements AutoCloseable {
     private final AppSettings settings;
     private final List<Member> members;
 
-    /** Starts so many processes. */
+    /** Starts {@code size} processes. */
     Stage(Path work, AppSettings settings, int size) {
         this.settings = settings;
         this.members = IntStream.range(0, size)
@@ -72,7 +72,7 @@ final class Stage implements AutoCloseable {
         members.forEach(Member::tend);
     }
 
-    /** Returns when every member has committed so many more records than now, if it is to, or all of them together. */
+    /** Waits until the members together have committed {@code records} more records. */
     void awaitMore(int records, BrokerCluster cluster) {
         int goal = committed() + records;
         Await.until(
@@ -89,7 +89,7 @@ final class Stage implements AutoCloseable {
         members.forEach(Member::finish);
     }
 
-    /** In one line, what its processes say they did. */
+    /** Summarizes the reports of the processes in one line. */
     String summary() {
         return group() + " (" + library() + "): " + committed() + " records in " + sum("committed ")
                 + " transactions, aborted on purpose " + sum("aborted") + ", because of failures "

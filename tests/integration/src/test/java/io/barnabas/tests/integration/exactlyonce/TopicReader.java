@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** What topics hold, as kafka-clients shows it at an isolation level. */
+/** Reads topics with kafka-clients at a given isolation level. */
 final class TopicReader {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

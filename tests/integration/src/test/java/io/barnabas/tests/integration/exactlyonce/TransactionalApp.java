@@ -15,9 +15,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An application: what it reads from one topic it writes to another, several partitions, a second topic and the offsets in
- * one transaction. Some transactions it aborts on purpose. It says what it does on standard output, and on standard input
- * it is told {@code finish}, or {@code open} to leave a transaction open and {@code commit} to try to commit it later.
+ * An application that copies records from one topic to another. Each transaction covers several output partitions, a second topic
+ * and the offsets. It aborts some transactions on purpose, and reports its actions on standard output.
+ *
+ * <p>Commands on standard input: {@code finish} exits, {@code open} leaves a transaction open, and {@code commit} tries to commit
+ * that transaction.
  */
 public final class TransactionalApp {
     /** Exit codes. */
@@ -60,7 +62,7 @@ public final class TransactionalApp {
             say((fenced ? "fenced: " : "failed: ") + e + (e.getCause() == null ? "" : " by " + e.getCause()));
             exit = fenced ? FENCED : FAILED;
         }
-        // Nothing is tidied up by whoever failed: that would be help.
+        // Exit without closing the clients, so that the broker has to clean up after a failure.
         System.out.flush();
         Runtime.getRuntime().halt(exit);
     }
@@ -97,7 +99,7 @@ public final class TransactionalApp {
         }
     }
 
-    /** Returns whether what was read is dealt with; else it is to be read again. */
+    /** Returns whether the inputs were committed. If not, they must be read again. */
     private boolean transact(List<TransactionalClient.Input> inputs, Fate fate) {
         try {
             client.begin();
@@ -151,7 +153,7 @@ public final class TransactionalApp {
         client.send(AppSettings.AUDIT, partition(transaction), settings.stage(), audit.text());
     }
 
-    /** By the key, and differently for each topic. */
+    /** Chooses the partition by key. The mapping differs for each output topic. */
     private int partition(String key) {
         return Math.floorMod((settings.output() + key).hashCode(), settings.partitions());
     }

@@ -4,33 +4,33 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A consumer of one topic and a transactional producer of one library, with the words that both libraries have. */
+/** A consumer of one topic and a transactional producer, with the operations that both client libraries have. */
 interface TransactionalClient extends AutoCloseable {
     /** A record that was read. */
     record Input(int partition, long offset, String key, String value) {}
 
-    /** What the failure of a call means to a transactional application. */
+    /** The action that a transactional application takes after a failed call. */
     enum Verdict {
         /** The same call may be made again. */
         RETRY,
-        /** The transaction is to be aborted; then the application goes on from the committed offsets. */
+        /** The application must abort the transaction and continue from the committed offsets. */
         ABORT,
-        /** Somebody else has the transactional id now, or the transaction timed out: this producer is finished. */
+        /** Another producer has the transactional id, or the transaction timed out. This producer cannot continue. */
         FENCED,
-        /** This producer is finished for another reason. */
+        /** This producer cannot continue for another reason. */
         FATAL
     }
 
     void initTransactions();
 
-    /** Records of the input topic that belong to committed transactions or to none. */
+    /** Returns input records that are committed or not transactional. */
     List<Input> poll(Duration limit);
 
     void begin();
 
     void send(String topic, int partition, String key, String value);
 
-    /** @param offsets by partition of the input topic, what is to be read next */
+    /** @param offsets the next offset to read, by input partition */
     void sendOffsets(Map<Integer, Long> offsets);
 
     /** Returns when everything sent was written or has failed. */

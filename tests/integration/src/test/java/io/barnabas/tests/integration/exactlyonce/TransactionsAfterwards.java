@@ -23,7 +23,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/** When nobody writes any more, no transaction is open, for the coordinators as for the partitions. */
+/** Checks that neither coordinators nor partitions have an open transaction after all producers have stopped. */
 final class TransactionsAfterwards {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Set<TransactionState> OVER =
@@ -31,7 +31,7 @@ final class TransactionsAfterwards {
 
     private TransactionsAfterwards() {}
 
-    /** Returns when the last stable offset of every partition is its end, and every transaction is over. */
+    /** Waits until the last stable offset of every partition equals its end offset, and all transactions are complete. */
     static void awaitNoneOpen(ClusterAdmin admin, Collection<String> topics, BrokerCluster cluster) {
         List<TopicPartition> partitions = topics.stream()
                 .flatMap(topic -> admin.describe(topic).keySet().stream().map(i -> new TopicPartition(topic, i)))
@@ -66,7 +66,7 @@ final class TransactionsAfterwards {
         }
     }
 
-    /** What an operator asks: the tool finds nothing, however young a transaction it would call hanging. */
+    /** Checks that kafka-transactions.sh finds no hanging transaction of any age. */
     static void assertNoneHangs(Path work, BrokerCluster cluster) {
         for (ClusterBroker broker : cluster.brokers()) {
             RunningProcess tool = Installation.run(

@@ -1,17 +1,17 @@
 package io.barnabas.tests.integration.exactlyonce;
 
 /**
- * What a {@link TransactionalApp} makes of a record: all that the checker needs to know about where it came from.
+ * The output value of a {@link TransactionalApp}. It tells the checker where the record came from.
  *
- * @param origin where the first stage read it: partition, colon, value
- * @param fate what is to become of the transaction it is written in
- * @param transaction which that is
+ * @param origin the partition and the value that the first stage read, separated by a colon
+ * @param fate the intended result of its transaction
+ * @param transaction the name of its transaction
  * @param size how many records that transaction writes to the output
- * @param sourcePartition where this stage read it
- * @param sourceOffset likewise
+ * @param sourcePartition the partition from which this stage read it
+ * @param sourceOffset the offset at which this stage read it
  */
 record Transformed(String origin, Fate fate, String transaction, int size, int sourcePartition, long sourceOffset) {
-    /** What an application means to do with a transaction. */
+    /** The intended result of a transaction. */
     enum Fate {
         COMMIT,
         ABORT,
@@ -41,7 +41,7 @@ record Transformed(String origin, Fate fate, String transaction, int size, int s
                 Long.parseLong(words[5]));
     }
 
-    /** Whether a stage wrote this; what the producer at the beginning writes are numbers. */
+    /** Returns whether a stage wrote this text. The source producer writes plain numbers. */
     static boolean isOne(String text) {
         return text.indexOf(' ') > 0;
     }

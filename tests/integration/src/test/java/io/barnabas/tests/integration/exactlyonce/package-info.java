@@ -1,6 +1,6 @@
 /**
- * Exactly once, end to end: applications that read, transform and write in transactions, as processes of their own on
- * several client libraries; what is done to them and to the brokers; and the checker that compares what came in with what
- * went out. Fixtures of single processes and clusters are one package up.
+ * End-to-end tests of exactly-once processing. Transactional applications run as separate processes with several client
+ * libraries. The tests inject faults and compare the input with the output. The parent package has the fixtures for processes and
+ * clusters.
  */
 package io.barnabas.tests.integration.exactlyonce;

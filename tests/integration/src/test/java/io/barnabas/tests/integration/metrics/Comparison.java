@@ -72,7 +72,7 @@ final class Comparison {
         return larger == 0 || smaller > 0 && larger <= 1.25 * smaller + 1;
     }
 
-    /** The average of nothing is NaN or 0. */
+    /** Treats NaN as 0, because an average without samples can be either. */
     private static double number(Object value) {
         double number = ((Number) value).doubleValue();
         return Double.isNaN(number) ? 0 : number;

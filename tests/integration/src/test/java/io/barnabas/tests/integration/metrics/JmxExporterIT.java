@@ -40,7 +40,7 @@ class JmxExporterIT {
                 .filter(line -> !line.startsWith("#"))
                 .toList();
         String agent = "-javaagent:" + AGENT + "=127.0.0.1:" + port + ":" + rules;
-        // A class path in a deep folder makes the command line longer than what the JDK tells of it.
+        // Simulate a long class path. The JDK truncates such a command line when it reports it.
         String options = agent + " -Dlong=" + "x".repeat(5_000);
         try (BrokerOfProduct broker = BrokerOfProduct.start(Product.BARNABAS, work, Map.of("KAFKA_OPTS", options))) {
             // When
@@ -55,7 +55,7 @@ class JmxExporterIT {
         }
     }
 
-    /** Those of the names that have no value. */
+    /** Returns the names that the exporter does not export. */
     private List<String> missing(List<String> names) {
         URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
         try (InputStream page = metrics.toURL().openStream()) {

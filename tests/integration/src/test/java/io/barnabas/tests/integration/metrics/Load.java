@@ -29,11 +29,11 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Clients that use most of what a broker counts. They send the same requests each time, one after the other. */
+/** Runs clients that affect most broker metrics. They send the same requests in the same order in each run. */
 final class Load {
     /** The topic with all records. */
     static final String TOPIC = "orders";
-    /** How many records it gets, with the markers of transactions. */
+    /** The number of records in the topic, including transaction markers. */
     static final int RECORDS = 104;
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -129,7 +129,7 @@ final class Load {
                 return read[0] == 3 * PER_PRODUCER;
             });
             consumer.commitSync();
-            // Longer than the broker waits for new records.
+            // Poll for longer than the broker waits for new records.
             consumer.poll(Duration.ofMillis(700));
         }
     }

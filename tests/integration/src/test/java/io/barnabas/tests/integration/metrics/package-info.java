@@ -1,2 +1,2 @@
-/** Whether monitoring that was made for Apache's brokers works with ours. */
+/** Checks that monitoring for Apache's brokers works with ours. */
 package io.barnabas.tests.integration.metrics;
