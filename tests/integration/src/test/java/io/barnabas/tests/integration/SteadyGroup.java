@@ -81,8 +81,8 @@ public final class SteadyGroup implements AutoCloseable {
                 .orElseThrow();
         /** The last acknowledged commit of each owned partition, at the time of its assignment. */
         private final Map<TopicPartition, Long> starts = new HashMap<>();
-        /** The last offset that was read from each owned partition since its assignment. */
-        private final Map<TopicPartition, Long> lastRead = new HashMap<>();
+        /** The last record that was read from each owned partition since its assignment. */
+        private final Map<TopicPartition, ConsumerRecord<String, String>> lastRead = new HashMap<>();
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
@@ -111,16 +111,15 @@ public final class SteadyGroup implements AutoCloseable {
 
         private void process(ConsumerRecord<String, String> record) {
             TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-            checkOrder(partition, record.offset());
+            checkOrder(partition, lastRead.put(partition, record), record.offset());
             synchronized (processed) {
                 processed.computeIfAbsent(record.partition(), p -> new BitSet()).set(Math.toIntExact(record.offset()));
             }
         }
 
-        private void checkOrder(TopicPartition partition, long offset) {
-            Long last = lastRead.put(partition, offset);
-            if (last != null && offset <= last) {
-                wrong.add(partition + ": a member read offset " + offset + " after offset " + last);
+        private void checkOrder(TopicPartition partition, ConsumerRecord<String, String> last, long offset) {
+            if (last != null && offset <= last.offset()) {
+                wrong.add(partition + ": a member read offset " + offset + " after offset " + last.offset());
             }
             long start = starts.get(partition);
             if (last == null && offset < start && !abandoned.contains(new Commit(partition, offset))) {
@@ -131,8 +130,9 @@ public final class SteadyGroup implements AutoCloseable {
 
         private void commit() {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-            consumer.assignment()
-                    .forEach(partition -> offsets.put(partition, new OffsetAndMetadata(consumer.position(partition))));
+            // Without the leader epoch, the next owner may ask a replaced leader, and reset its position (KIP-320).
+            lastRead.forEach((partition, last) ->
+                    offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), "")));
             Object closedBefore = closedConnections.metricValue();
             boolean answeredAtFirstAttempt;
             try {
