@@ -15,6 +15,11 @@
   <name>Barnabas :: Tests :: Integration</name>
   <description>Real processes started by the real scripts, real ZooKeeper, Apache's own broker and clients beside them.</description>
 
+  <properties>
+    <!-- These tests also wait, so four at a time are faster even on two cores. -->
+    <integration.forks>4</integration.forks>
+  </properties>
+
   <dependencies>
     <!-- Only for the order: the scripts run on the jars that the distribution and the Apache module gather. -->
     <dependency>
@@ -145,8 +150,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests also wait, so four at a time are faster even on two cores. -->
-          <forkCount>4</forkCount>
+          <forkCount>${integration.forks}</forkCount>
         </configuration>
       </plugin>
     </plugins>
@@ -155,6 +159,10 @@
   <profiles>
     <profile>
       <id>rolls</id>
+      <properties>
+        <!-- Each of these tests keeps a whole cluster busy. -->
+        <integration.forks>2</integration.forks>
+      </properties>
       <dependencies>
         <!-- Only for the order, as above. -->
         <dependency>
