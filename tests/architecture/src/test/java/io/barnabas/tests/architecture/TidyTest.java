@@ -62,7 +62,7 @@ class TidyTest {
     }
 
     @Test
-    void shouldHaveANoteInEveryRoom() {
+    void shouldDocumentEveryPackage() {
         Set<Path> rooms = mainSources.stream().map(Path::getParent).collect(Collectors.toCollection(TreeSet::new));
         expectNone(rooms.stream()
                 .filter(room -> !Files.exists(room.resolve("package-info.java")))

@@ -93,7 +93,7 @@ class MixedClusterIT {
                 SteadyProducer events =
                         new SteadyProducer(RecordSink.barnabas(cluster.bootstrap()), "events", PARTITIONS, PER_SECOND);
                 Pipeline transactions = Pipeline.small(
-                        work, cluster, admin, first == Product.APACHE ? Library.KAFKA_3_9_1 : Library.KAFKA_4_4_0)) {
+                        work, cluster, admin, first == Product.APACHE ? Library.KAFKA_3_9 : Library.KAFKA_4_4_0)) {
             pipeline = transactions;
             orders.awaitMore(PER_SECOND, cluster);
             events.awaitMore(PER_SECOND, cluster);

@@ -57,7 +57,7 @@ class RollingUpgradeIT {
                     SteadyProducer events = new SteadyProducer(
                             RecordSink.barnabas(cluster.bootstrap()), "events", PARTITIONS, PER_SECOND);
                     SteadyGroup group = new SteadyGroup(cluster.bootstrap(), "readers", "orders", 2);
-                    Pipeline pipeline = Pipeline.small(work, cluster, admin, Library.KAFKA_3_9_1)) {
+                    Pipeline pipeline = Pipeline.small(work, cluster, admin, Library.KAFKA_3_9)) {
                 transactional = pipeline.topics();
                 group.awaitMore(PER_SECOND, cluster);
                 events.awaitMore(PER_SECOND, cluster);

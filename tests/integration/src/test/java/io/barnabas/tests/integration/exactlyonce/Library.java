@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The client libraries that applications are run with, each on a class path without the others. */
 public enum Library {
-    KAFKA_3_9_1,
+    KAFKA_3_9,
     KAFKA_4_4_0,
     BARNABAS;
 
@@ -23,7 +23,7 @@ public enum Library {
         Path classes = Installation.HOME.resolve("tests/integration/target/test-classes");
         return classes + ":"
                 + switch (this) {
-                    case KAFKA_3_9_1 -> jars("kafka-clients") + ":" + jars(BESIDES_4) + ":" + jars(LOGGING);
+                    case KAFKA_3_9 -> jars("kafka-clients") + ":" + jars(BESIDES_4) + ":" + jars(LOGGING);
                     case KAFKA_4_4_0 ->
                         Installation.HOME.resolve("tests/integration/target/clients/4.4.0") + "/*:" + jars(BESIDES_4)
                                 + ":" + jars(LOGGING);
