@@ -336,8 +336,14 @@ func (f *franz) GroupState(group string) (string, error) {
 	return fmt.Sprint(strings.ToLower(groups[group].State), " ", len(groups[group].Members)), err
 }
 
+// Committed uses a new client. After a restart of the broker, the old one returns EOF here.
 func (f *franz) Committed(group, topic string, partitions []int32) (map[int32]int64, error) {
-	offsets, err := f.admin.FetchOffsets(timeout(), group)
+	client, err := f.open()
+	if err != nil {
+		return nil, err
+	}
+	defer client.Close()
+	offsets, err := kadm.NewClient(client).FetchOffsets(timeout(), group)
 	found := map[int32]int64{}
 	for _, partition := range partitions {
 		if offset, is := offsets.Lookup(topic, partition); is {
