@@ -134,17 +134,16 @@ public final class SteadyGroup implements AutoCloseable {
             lastRead.forEach((partition, last) ->
                     offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), "")));
             Object closedBefore = closedConnections.metricValue();
-            boolean answeredAtFirstAttempt;
+            boolean timedOut = false;
             try {
                 consumer.commitSync(offsets);
-                // The consumer repeats a commit on a new connection without telling its caller.
-                answeredAtFirstAttempt = closedConnections.metricValue().equals(closedBefore);
                 offsets.forEach((partition, offset) -> committed.merge(partition, offset.offset(), Math::max));
                 commits.incrementAndGet();
             } catch (CommitFailedException | RebalanceInProgressException | RetriableException e) {
-                answeredAtFirstAttempt = false;
+                timedOut = e instanceof RetriableException;
             }
-            if (!answeredAtFirstAttempt) {
+            // The consumer repeats a commit on a new connection without telling its caller.
+            if (timedOut || !closedConnections.metricValue().equals(closedBefore)) {
                 offsets.forEach((partition, offset) -> abandoned.add(new Commit(partition, offset.offset())));
             }
         }
