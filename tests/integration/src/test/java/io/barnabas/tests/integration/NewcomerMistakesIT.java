@@ -206,8 +206,9 @@ class NewcomerMistakesIT {
         Path elsewhere = folder("advertised");
         try (LocalCluster lost =
                 LocalCluster.started(elsewhere, "advertised.listeners=PLAINTEXT://" + NOWHERE + ":9092")) {
-            RunningProcess doctor = lost.tool("kafka-doctor.sh");
-            assertAnswered(doctor, 1, List.of("broker 0 at " + NOWHERE + ":9092", "Set advertised.listeners in"));
+            Mistake.typed("unreachable listener", 1, "kafka-doctor.sh", "--bootstrap-server", lost.bootstrap())
+                    .says("broker 0 at " + NOWHERE + ":9092", "Set advertised.listeners in")
+                    .play();
 
             try (RunningProcess producer = Installation.start(
                     elsewhere, "kafka-console-producer.sh", "--bootstrap-server", lost.bootstrap(), "--topic", "t")) {
@@ -296,7 +297,6 @@ class NewcomerMistakesIT {
         try (LocalCluster after = new LocalCluster(fresh)) {
             after.startZooKeeper();
             RunningProcess broker = after.launchBroker("log.dirs=" + elsewhere.resolve("data"));
-            broker.awaitExit(LIMIT);
             assertAnswered(broker, 1, List.of("meta.properties", "zookeeper.connect"));
         }
     }
