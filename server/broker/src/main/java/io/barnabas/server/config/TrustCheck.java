@@ -36,9 +36,9 @@ final class TrustCheck {
             connect(renewed, present);
         } catch (SSLException e) {
             throw new ConfigException(
-                    "This broker could no longer connect with brokers that have the present TLS settings."
-                            + " To change the authority, first add it to the trust stores of all brokers: "
-                            + e.getMessage());
+                    "This broker could no longer connect with brokers that have the present TLS settings ("
+                            + e.getMessage() + "). To change the authority, first add it to the trust stores of all"
+                            + " brokers. Remove the old one after all certificates are replaced.");
         }
     }
 
