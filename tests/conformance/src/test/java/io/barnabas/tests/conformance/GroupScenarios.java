@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -131,7 +131,7 @@ final class GroupScenarios {
         Supplier<String> what = () -> members.size() + " members own " + share + " each, they own "
                 + members.stream().map(GroupMember::owned).collect(Collectors.toList());
         await(what, () -> {
-            Set<Integer> all = new TreeSet<>();
+            Set<Integer> all = new HashSet<>();
             members.forEach(member -> all.addAll(member.owned()));
             return all.size() == 6
                     && members.stream().allMatch(member -> member.owned().size() == share);
