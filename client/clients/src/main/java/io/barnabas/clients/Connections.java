@@ -149,7 +149,9 @@ final class Connections {
     /** How long until the node may be tried again, in ms. */
     long delayMs(int nodeId, long nowMs) {
         History history = histories.get(nodeId);
-        return history == null || byNode.containsKey(nodeId) ? 0 : Math.max(0, history.nextAttemptMs - nowMs);
+        // The comparison comes first, because the difference overflows for a node that has never failed.
+        boolean due = history == null || byNode.containsKey(nodeId) || history.nextAttemptMs <= nowMs;
+        return due ? 0 : history.nextAttemptMs - nowMs;
     }
 
     void onConnected(Connection connection) {

@@ -74,6 +74,14 @@ class ConnectionsTest {
     }
 
     @Test
+    void shouldTryTheNextServerWhenTheFirstRefuses() {
+        Connections connections = connections(second, first);
+        refuse(connections, second, 1);
+        assertNull(connections.bootstrapFailure(2));
+        assertEquals(first, connections.leastLoaded(ClusterMetadata.empty(), 2));
+    }
+
+    @Test
     void shouldGiveUpEarlyOnlyWhenEveryServerRefuses() {
         Connections refused = connections(second);
         refuse(refused, second, 0);

@@ -75,7 +75,7 @@ final class CoordinatorLookup {
 
     /** The ms until {@link #ready} may try again. */
     long delayMs(long nowMs) {
-        return Math.max(0, nextAttemptMs - nowMs);
+        return nextAttemptMs <= nowMs ? 0 : nextAttemptMs - nowMs;
     }
 
     /** Finds it again, because it has moved or does not answer. */
