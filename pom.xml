@@ -146,6 +146,19 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- All access to ZooKeeper: the session, ACLs, reads, watches and transactions. -->
+      <dependency>
+        <groupId>org.apache.curator</groupId>
+        <artifactId>curator-framework</artifactId>
+        <version>${curator.version}</version>
+        <exclusions>
+          <!-- 3 MB that Curator never loads, because its client jar contains a shaded copy. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <!-- Real ZooKeeper servers inside tests. -->
       <dependency>
         <groupId>org.apache.curator</groupId>
@@ -200,12 +213,13 @@
         <artifactId>jose4j</artifactId>
         <version>${jose4j.version}</version>
       </dependency>
-      <!-- Command lines of the tools. -->
+      <!-- Templates of the web console. -->
       <dependency>
         <groupId>gg.jte</groupId>
         <artifactId>jte-runtime</artifactId>
         <version>${jte.version}</version>
       </dependency>
+      <!-- Options, help and shell completion of all commands. -->
       <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>

@@ -1,14 +1,12 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.ClusterView;
+import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.metadata.BrokerRegistration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.NoNodeException;
-import org.apache.zookeeper.ZooKeeper;
 
 /** Reads the registered brokers for commands that get only ZooKeeper's address. It writes nothing. */
 public final class LiveBrokers {
@@ -23,44 +21,20 @@ public final class LiveBrokers {
      */
     public static List<BrokerRegistration> read(String connect, int timeoutMs) {
         ZooKeeperConfig config = new ZooKeeperConfig(connect, timeoutMs, timeoutMs, false, Map.of());
-        try (ZooKeeper zookeeper = CommandSession.open(config)) {
-            return registrations(zookeeper, connect);
-        } catch (KeeperException e) {
-            throw new CoordinationException("ZooKeeper at " + connect + " cannot be read: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CoordinationException("Interrupted while reading from ZooKeeper at " + connect, e);
-        }
-    }
-
-    private static List<BrokerRegistration> registrations(ZooKeeper zookeeper, String connect)
-            throws KeeperException, InterruptedException {
-        List<BrokerRegistration> brokers = new ArrayList<>();
-        try {
-            for (String name : zookeeper.getChildren(BrokerIdZNode.PARENT, false)) {
-                byte[] data = read(zookeeper, BrokerIdZNode.PARENT + "/" + name);
-                if (data != null) {
-                    brokers.add(BrokerIdZNode.decode(Integer.parseInt(name), data, BrokerRegistration.NO_EPOCH));
-                }
-            }
-        } catch (NoNodeException e) {
-            throw new CoordinationException("ZooKeeper at " + connect + " has no " + BrokerIdZNode.PARENT
-                    + ". Does zookeeper.connect of the brokers end with another path?");
-        } catch (IllegalArgumentException e) {
-            throw new CoordinationException("ZooKeeper at " + connect + " has an unreadable broker: " + e.getMessage());
+        List<BrokerRegistration> brokers;
+        try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {
+            brokers = store.await(ClusterView.liveBrokers(store, null));
+        } catch (MetadataStoreException e) {
+            throw new CoordinationException(
+                    e.code() == MetadataStoreException.Code.NO_NODE
+                            ? "ZooKeeper at " + connect + " has no " + BrokerIdZNode.PARENT
+                                    + ". Does zookeeper.connect of the brokers end with another path?"
+                            : "ZooKeeper at " + connect + " cannot be read: " + e.getMessage(),
+                    e);
         }
         if (brokers.isEmpty()) {
             throw new CoordinationException("No broker is registered in ZooKeeper at " + connect + ".");
         }
         return brokers;
-    }
-
-    /** Null when the broker has left meanwhile. */
-    private static byte[] read(ZooKeeper zookeeper, String path) throws KeeperException, InterruptedException {
-        try {
-            return zookeeper.getData(path, false, null);
-        } catch (NoNodeException e) {
-            return null;
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.barnabas.common.metrics.Metrics;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 
@@ -50,9 +49,8 @@ final class SessionMetrics {
         }
     }
 
-    /** A request is sent now. */
-    void onRequest(CompletableFuture<?> answer) {
-        long beginNs = System.nanoTime();
-        answer.whenComplete((value, thrown) -> latency.update((System.nanoTime() - beginNs) / 1_000));
+    /** @param latencyNs the time since the request was sent */
+    void onReply(long latencyNs) {
+        latency.update(latencyNs / 1_000);
     }
 }

@@ -1,18 +1,16 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.store.MetadataStoreException.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.KeeperException.NodeExistsException;
-import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Changes the ACLs of all znodes of a cluster, for {@code zookeeper-security-migration.sh}. It sets the same ACLs as
@@ -54,12 +52,12 @@ public final class ZnodeAclMigration implements AutoCloseable {
     /** Requests that may be on their way at the same time. */
     private static final int BATCH = 500;
 
-    private final ZooKeeper zookeeper;
+    private final ZooKeeperMetadataStore store;
     private final ZnodeAcls acls;
 
-    private ZnodeAclMigration(ZooKeeper zookeeper, boolean secure) {
-        this.zookeeper = zookeeper;
-        this.acls = new ZnodeAcls(secure);
+    private ZnodeAclMigration(ZooKeeperConfig config) {
+        this.acls = new ZnodeAcls(config);
+        this.store = ZooKeeperConnector.connectOnce(config);
     }
 
     /** Whether ZooKeeper will know who the client is. Without that, nothing can be secured. */
@@ -74,7 +72,7 @@ public final class ZnodeAclMigration implements AutoCloseable {
      * @throws CoordinationException if there is no session, or the chroot is missing; the message says why
      */
     public static ZnodeAclMigration connect(ZooKeeperConfig config) {
-        ZnodeAclMigration migration = new ZnodeAclMigration(CommandSession.open(config), config.setAcl());
+        ZnodeAclMigration migration = new ZnodeAclMigration(config);
         if (!migration.exists("/")) {
             migration.close();
             throw new CoordinationException("The path at the end of " + config.connect()
@@ -100,7 +98,7 @@ public final class ZnodeAclMigration implements AutoCloseable {
                 if (WITH_DATA.contains(root)) {
                     continue;
                 }
-                create(root);
+                await(Futures.createMissing(store, List.of(root)));
             }
             changeAll(List.of(root), true);
         }
@@ -122,96 +120,34 @@ public final class ZnodeAclMigration implements AutoCloseable {
 
     /** Changes one ACL, and completes with the paths to do next. */
     private CompletableFuture<List<String>> change(String path, boolean children) {
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
-        zookeeper.setACL(
-                path,
-                acls.of(path),
-                -1,
-                (rc, changed, context, stat) -> {
-                    if (rc == Code.CONNECTIONLOSS.intValue()) {
-                        answer.complete(List.of(path));
-                    } else if (rc == Code.NONODE.intValue()) {
-                        answer.complete(List.of());
-                    } else if (rc != Code.OK.intValue()) {
-                        answer.completeExceptionally(KeeperException.create(Code.get(rc), path));
-                    } else if (children) {
-                        list(path, answer);
-                    } else {
-                        answer.complete(List.of());
-                    }
-                },
-                null);
-        return answer;
-    }
-
-    private void list(String path, CompletableFuture<List<String>> answer) {
-        zookeeper.getChildren(
-                path,
-                false,
-                (int rc, String parent, Object context, List<String> names) -> {
-                    if (rc == Code.CONNECTIONLOSS.intValue()) {
-                        answer.complete(List.of(path));
-                    } else if (rc == Code.OK.intValue()) {
-                        answer.complete(
-                                names.stream().map(name -> path + "/" + name).toList());
-                    } else if (rc == Code.NONODE.intValue()) {
-                        answer.complete(List.of());
-                    } else {
-                        answer.completeExceptionally(KeeperException.create(Code.get(rc), path));
-                    }
-                },
-                null);
-    }
-
-    private static <T> T await(CompletableFuture<T> answer) {
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            throw failure((KeeperException) e.getCause());
-        }
+        CompletableFuture<List<String>> next = store.resetAcl(path, acls)
+                .thenCompose(changed -> children ? store.children(path) : CompletableFuture.completedFuture(List.of()))
+                .thenApply(
+                        names -> names.stream().map(name -> path + "/" + name).toList());
+        return Futures.orElse(next, Code.NO_NODE, List.of());
     }
 
     private boolean exists(String path) {
+        return await(store.exists(path, null)).isPresent();
+    }
+
+    private <T> T await(CompletableFuture<T> answer) {
         try {
-            return zookeeper.exists(path, false) != null;
-        } catch (KeeperException e) {
-            throw failure(e);
-        } catch (InterruptedException e) {
-            throw interrupted(e);
+            return store.await(answer);
+        } catch (MetadataStoreException e) {
+            if (e.code() != Code.NO_AUTH || e.getMessage().contains(ZooKeeperMetadataStore.IDENTITY_ADVICE)) {
+                throw e;
+            }
+            // Apache's command prints this exception.
+            throw new CoordinationException(
+                    KeeperException.create(KeeperException.Code.NOAUTH, e.path())
+                            + ". Log in as the user who has secured the znodes, which is that of the brokers.",
+                    e);
         }
-    }
-
-    private void create(String path) {
-        try {
-            zookeeper.create(path, null, acls.of(path), CreateMode.PERSISTENT);
-        } catch (NodeExistsException e) {
-            // A broker was faster. Its ACL is set next.
-            return;
-        } catch (KeeperException e) {
-            throw failure(e);
-        } catch (InterruptedException e) {
-            throw interrupted(e);
-        }
-    }
-
-    private static CoordinationException failure(KeeperException e) {
-        boolean forbidden = e.code() == Code.NOAUTH;
-        return new CoordinationException(
-                e + (forbidden ? ". Log in as the user who has secured the znodes, which is that of the brokers." : ""),
-                e);
-    }
-
-    private static CoordinationException interrupted(InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new CoordinationException("Interrupted while changing ACLs", e);
     }
 
     @Override
     public void close() {
-        try {
-            zookeeper.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        store.close();
     }
 }

@@ -1,9 +1,8 @@
 package io.barnabas.coordination.zookeeper;
 
-import io.barnabas.coordination.store.MetadataStore.Write;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zookeeper.CreateMode;
+import org.apache.curator.framework.api.ACLProvider;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.ACL;
 
@@ -11,7 +10,7 @@ import org.apache.zookeeper.data.ACL;
  * The ACL of a znode. By default everybody has all permissions, like with Kafka. With zookeeper.set.acl only the
  * creator may change it, and everybody may read it unless it contains secrets.
  */
-final class ZnodeAcls {
+final class ZnodeAcls implements ACLProvider {
     /** Consumers of Kafka 0.8 write below it. They do not log in. */
     private static final String CONSUMERS = "/consumers";
 
@@ -19,12 +18,22 @@ final class ZnodeAcls {
             List.of("/config/users", "/config/brokers", "/delegation_token/tokens");
 
     private final boolean secure;
+    private final String chroot;
 
-    ZnodeAcls(boolean secure) {
-        this.secure = secure;
+    ZnodeAcls(ZooKeeperConfig config) {
+        this.secure = config.setAcl();
+        this.chroot = ConnectString.parse(config.connect()).chroot();
     }
 
-    List<ACL> of(String path) {
+    @Override
+    public List<ACL> getDefaultAcl() {
+        return getAclForPath("/");
+    }
+
+    /** @param absolutePath with the chroot */
+    @Override
+    public List<ACL> getAclForPath(String absolutePath) {
+        String path = absolutePath.startsWith(chroot + "/") ? absolutePath.substring(chroot.length()) : "/";
         if (!secure || path.equals(CONSUMERS)) {
             return Ids.OPEN_ACL_UNSAFE;
         }
@@ -33,12 +42,5 @@ final class ZnodeAcls {
             acls.addAll(Ids.READ_ACL_UNSAFE);
         }
         return acls;
-    }
-
-    static CreateMode mode(Write.Create create) {
-        if (create.ephemeral()) {
-            return create.sequential() ? CreateMode.EPHEMERAL_SEQUENTIAL : CreateMode.EPHEMERAL;
-        }
-        return create.sequential() ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
     }
 }

@@ -2,21 +2,21 @@ package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.MetadataStoreException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ConnectStringParser;
-import org.apache.zookeeper.client.StaticHostProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the session of a broker, or fails with one line that says why it cannot. */
+/** Opens the session of a broker or a command, or fails with one line that says why it cannot. */
 public final class ZooKeeperConnector {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
     private static final int PROBE_TIMEOUT_MS = 2_000;
     private static final int PROBE_PAUSE_MS = 250;
+
+    static final String COMMAND_ADVICE = "Check host and port, and whether ZooKeeper runs.";
 
     private static final String USUAL_ADVICE = "Start ZooKeeper first (bin/zookeeper-server-start.sh"
             + " config/zookeeper.properties), or correct zookeeper.connect.";
@@ -59,30 +59,52 @@ public final class ZooKeeperConnector {
             throw new CoordinationException(ANONYMOUS);
         }
         awaitServer(settings);
-        ZooKeeperSession session = new ZooKeeperSession(
-                (watcher, resumed) -> new ZooKeeper(
-                        connect.servers(),
-                        resumed.timeoutMs(),
-                        watcher,
-                        resumed.id(),
-                        resumed.password(),
-                        false,
-                        new StaticHostProvider(new ConnectStringParser(connect.servers()).getServerAddresses()),
-                        settings.client()),
-                settings.login(),
-                config.sessionTimeoutMs(),
-                new SessionMetrics(metrics));
-        ZooKeeperMetadataStore store = new ZooKeeperMetadataStore(session, connect.chroot(), config.setAcl());
-        session.start();
+        ZooKeeperMetadataStore store = open(settings, USUAL_ADVICE);
         try {
-            awaitConnected(session);
             store.createChroot();
-        } catch (RuntimeException e) {
+        } catch (CoordinationException e) {
             store.close();
-            throw e;
+            boolean forbidden = MetadataStoreException.codeOf(e) == MetadataStoreException.Code.NO_AUTH;
+            throw new CoordinationException(
+                    "The chroot " + connect.chroot() + " of zookeeper.connect cannot be made: " + e.getMessage()
+                            + (forbidden ? ". Check zookeeper.set.acl and the broker's ZooKeeper credentials." : "."),
+                    e);
         }
         LOG.info("[ZooKeeperClient Kafka server] Connected.");
         return store;
+    }
+
+    /**
+     * Connects for a command. It neither waits for a server to start nor makes the chroot.
+     *
+     * @throws CoordinationException when there is no session; its message says why
+     */
+    static ZooKeeperMetadataStore connectOnce(ZooKeeperConfig config) {
+        ZooKeeperConnector connector = new ZooKeeperConnector(config, new Metrics());
+        ClientSettings settings = ClientSettings.of(config);
+        Finding finding = new ZooKeeperProbe(connector.connect, settings).look(config.connectionTimeoutMs());
+        if (!finding.answers()) {
+            throw new CoordinationException(
+                    "No connection to ZooKeeper at " + config.connect() + ": " + finding.text(COMMAND_ADVICE));
+        }
+        return connector.open(settings, COMMAND_ADVICE);
+    }
+
+    private ZooKeeperMetadataStore open(ClientSettings settings, String advice) {
+        ZooKeeperSession session = new ZooKeeperSession(
+                connect.servers(),
+                new ResumingZooKeeperFactory(
+                        ResumingZooKeeperFactory.connector(settings.client()), config.sessionTimeoutMs()),
+                new ZnodeAcls(config),
+                settings.login(),
+                new SessionMetrics(metrics));
+        try {
+            awaitConnected(session, advice);
+        } catch (RuntimeException e) {
+            session.close();
+            throw e;
+        }
+        return new ZooKeeperMetadataStore(session, connect.chroot());
     }
 
     /** Returns once a server answers as ZooKeeper does. */
@@ -122,13 +144,13 @@ public final class ZooKeeperConnector {
         }
     }
 
-    private void awaitConnected(ZooKeeperSession session) {
+    private void awaitConnected(ZooKeeperSession session, String advice) {
         try {
-            session.firstConnected().get(Math.max(1, remainingMs()), TimeUnit.MILLISECONDS);
+            session.start().get(Math.max(1, remainingMs()), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new CoordinationException(e.getCause().getMessage(), e);
         } catch (TimeoutException e) {
-            throw unreachable("the server answers, but opens no session. " + USUAL_ADVICE);
+            throw unreachable("the server answers, but opens no session. " + advice);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unreachable("interrupted.");

@@ -1,8 +1,10 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.zookeeper.ZooKeeperSession.Delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,114 +12,102 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.curator.framework.api.CuratorEvent;
+import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
+import org.apache.curator.framework.api.transaction.TransactionOp;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A ZooKeeper ensemble as the store. Many requests can be on their way at the same time. Lost reads are repeated, and
+ * A ZooKeeper ensemble as the store, through Curator. Many requests can be on their way at the same time. Lost reads are repeated, and
  * lost writes are not.
  */
 public final class ZooKeeperMetadataStore implements MetadataStore {
-    private static final int CHROOT_TIMEOUT_MS = 10_000;
-    private static final String IDENTITY_ADVICE =
-            "It does not know the identity of the client. A server with SASL needs"
-                    + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
+    private static final int ANSWER_TIMEOUT_MS = 30_000;
+    static final String IDENTITY_ADVICE = "It does not know the identity of the client. A server with SASL needs"
+            + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
 
     private final ZooKeeperSession session;
+    /** Added to paths here. Curator's namespace would create it as a container znode, which ZooKeeper deletes when it is empty. */
     private final String chroot;
-    private final ZnodeAcls acls;
 
-    ZooKeeperMetadataStore(ZooKeeperSession session, String chroot, boolean setAcl) {
+    ZooKeeperMetadataStore(ZooKeeperSession session, String chroot) {
         this.session = session;
         this.chroot = chroot;
-        this.acls = new ZnodeAcls(setAcl);
     }
 
     @Override
     public CompletableFuture<Node> get(String path, Watch watch) {
-        CompletableFuture<Node> answer = new CompletableFuture<>();
-        session.whenConnected(
-                answer,
+        return session.send(
                 path,
-                true,
-                (zookeeper, connection) -> zookeeper.getData(
-                        chroot + path,
-                        watcher(zookeeper, path, watch),
-                        (rc, znode, context, data, stat) -> {
-                            if (rc == Code.OK.intValue()) {
-                                answer.complete(new Node(data, stat(stat)));
-                            } else if (!session.repeat(rc, connection, answer, path, () -> get(path, watch))) {
-                                answer.completeExceptionally(failure(rc, path));
-                            }
-                        },
-                        null));
-        return answer;
+                Delivery.REPEATED,
+                (curator, callback) -> curator.getData()
+                        .usingWatcher(watcher(path, watch))
+                        .inBackground(callback)
+                        .forPath(absolute(path)),
+                event -> new Node(checked(event, path).getData(), stat(event.getStat())));
     }
 
     @Override
     public CompletableFuture<Optional<Stat>> exists(String path, Watch watch) {
-        CompletableFuture<Optional<Stat>> answer = new CompletableFuture<>();
-        session.whenConnected(
-                answer,
+        return session.send(
                 path,
-                true,
-                (zookeeper, connection) -> zookeeper.exists(
-                        chroot + path,
-                        watcher(zookeeper, path, watch),
-                        (rc, znode, context, stat) -> {
-                            if (rc == Code.OK.intValue()) {
-                                answer.complete(Optional.of(stat(stat)));
-                            } else if (rc == Code.NONODE.intValue()) {
-                                answer.complete(Optional.empty());
-                            } else if (!session.repeat(rc, connection, answer, path, () -> exists(path, watch))) {
-                                answer.completeExceptionally(failure(rc, path));
-                            }
-                        },
-                        null));
-        return answer;
+                Delivery.REPEATED,
+                (curator, callback) -> curator.checkExists()
+                        .usingWatcher(watcher(path, watch))
+                        .inBackground(callback)
+                        .forPath(absolute(path)),
+                event -> event.getResultCode() == Code.NONODE.intValue()
+                        ? Optional.empty()
+                        : Optional.of(stat(checked(event, path).getStat())));
     }
 
     @Override
     public CompletableFuture<List<String>> children(String path, Watch watch) {
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
-        session.whenConnected(
-                answer,
+        return session.send(
                 path,
-                true,
-                (zookeeper, connection) -> zookeeper.getChildren(
-                        root(path),
-                        watcher(zookeeper, path, watch),
-                        (int rc, String znode, Object context, List<String> names) -> {
-                            if (rc == Code.OK.intValue()) {
-                                answer.complete(List.copyOf(names));
-                            } else if (!session.repeat(rc, connection, answer, path, () -> children(path, watch))) {
-                                answer.completeExceptionally(failure(rc, path));
-                            }
-                        },
-                        null));
-        return answer;
+                Delivery.REPEATED,
+                (curator, callback) -> curator.getChildren()
+                        .usingWatcher(watcher(path, watch))
+                        .inBackground(callback)
+                        .forPath(absolute(path)),
+                event -> List.copyOf(checked(event, path).getChildren()));
     }
 
     @Override
     public CompletableFuture<List<WriteResult>> multi(List<Write> writes) {
-        CompletableFuture<List<WriteResult>> answer = new CompletableFuture<>();
         if (writes.isEmpty()) {
-            answer.complete(List.of());
-            return answer;
+            return CompletableFuture.completedFuture(List.of());
         }
-        boolean ephemeral = writes.stream().anyMatch(w -> w instanceof Write.Create create && create.ephemeral());
-        List<Op> ops = writes.stream().map(this::op).toList();
-        session.whenConnected(
-                answer,
-                writes.get(0).path(),
-                !ephemeral,
-                (zookeeper, connection) -> zookeeper.multi(
-                        ops, (rc, path, context, results) -> complete(answer, rc, writes, results), null));
-        return answer;
+        List<Write> fixed = List.copyOf(writes);
+        boolean ephemeral = fixed.stream().anyMatch(w -> w instanceof Write.Create create && create.ephemeral());
+        return session.send(
+                fixed.get(0).path(),
+                ephemeral ? Delivery.IN_THIS_SESSION : Delivery.ONCE,
+                (curator, callback) -> {
+                    List<CuratorOp> operations = new ArrayList<>(fixed.size());
+                    for (Write write : fixed) {
+                        operations.add(operation(curator.transactionOp(), write));
+                    }
+                    curator.transaction().inBackground(callback).forOperations(operations);
+                },
+                event -> results(fixed, event));
+    }
+
+    /**
+     * Gives a node the ACL that a new one would get. Fails with NO_NODE.
+     */
+    CompletableFuture<?> resetAcl(String path, ZnodeAcls acls) {
+        return session.send(
+                path,
+                Delivery.REPEATED,
+                (curator, callback) -> curator.setACL()
+                        .withACL(acls.getAclForPath(absolute(path)))
+                        .inBackground(callback)
+                        .forPath(absolute(path)),
+                event -> checked(event, path));
     }
 
     @Override
@@ -147,129 +137,103 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
 
     /** Makes the chroot's folders. */
     void createChroot() {
-        // Check first, because ZooKeeper writes a line to its log for every refused write, which delays the start.
-        if (chroot.isEmpty() || await(exists("", null)).isPresent()) {
+        if (chroot.isEmpty() || await(exists("/", null)).isPresent()) {
             return;
         }
-        for (int slash = chroot.indexOf('/', 1); ; slash = chroot.indexOf('/', slash + 1)) {
-            String folder = slash < 0 ? chroot : chroot.substring(0, slash);
-            createFolder(folder);
-            if (slash < 0) {
-                return;
-            }
+        // Curator could create the parents, but it would give them empty data where Apache's have none.
+        List<String> folders = new ArrayList<>();
+        for (int slash = chroot.indexOf('/', 1); slash > 0; slash = chroot.indexOf('/', slash + 1)) {
+            folders.add(chroot.substring(0, slash));
         }
+        folders.add(chroot);
+        await(Futures.createMissing(new ZooKeeperMetadataStore(session, ""), folders));
     }
 
-    private void createFolder(String folder) {
-        CompletableFuture<Void> made = new CompletableFuture<>();
-        session.whenConnected(
-                made,
-                folder,
-                true,
-                (zookeeper, connection) -> zookeeper.create(
-                        folder,
-                        null,
-                        acls.of(folder),
-                        org.apache.zookeeper.CreateMode.PERSISTENT,
-                        (rc, path, context, name) -> {
-                            if (rc == Code.OK.intValue() || rc == Code.NODEEXISTS.intValue()) {
-                                made.complete(null);
-                            } else {
-                                made.completeExceptionally(failure(rc, folder));
-                            }
-                        },
-                        null));
-        await(made);
-    }
-
-    private <T> T await(CompletableFuture<T> answer) {
+    /**
+     * Waits for an answer at the start of a broker or in a command.
+     *
+     * @throws MetadataStoreException if it is a failure, or does not arrive in time
+     */
+    <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get(CHROOT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            boolean forbidden = MetadataStoreException.codeOf(e) == MetadataStoreException.Code.NO_AUTH;
-            throw new CoordinationException(
-                    "The chroot " + chroot + " of zookeeper.connect cannot be made: "
-                            + (e.getCause() == null ? "no answer" : e.getCause().getMessage())
-                            + (forbidden ? ". Check zookeeper.set.acl and the broker's ZooKeeper credentials." : "."),
-                    e);
+            return answer.get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof MetadataStoreException failure
+                    ? failure
+                    : new CoordinationException(e.getCause().getMessage(), e);
+        } catch (TimeoutException e) {
+            throw new MetadataStoreException(
+                    MetadataStoreException.Code.CONNECTION_LOSS,
+                    chroot,
+                    "ZooKeeper has not answered within " + ANSWER_TIMEOUT_MS + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CoordinationException("interrupted while making the chroot " + chroot, e);
+            throw new CoordinationException("Interrupted while waiting for ZooKeeper", e);
         }
     }
 
-    private String root(String path) {
+    private String absolute(String path) {
         return path.equals("/") && !chroot.isEmpty() ? chroot : chroot + path;
     }
 
-    private Watcher watcher(ZooKeeper zookeeper, String path, Watch watch) {
-        if (watch == null) {
-            return null;
-        }
-        long sessionId = session.id();
-        return event -> {
-            // Without a path it is an event of the session.
-            if (event.getPath() != null) {
-                watch.onChange(event.getPath().substring(chroot.length()));
-            } else if (event.getState() == KeeperState.Expired
-                    || (event.getState() == KeeperState.AuthFailed
-                            && !zookeeper.getState().isAlive())) {
-                session.onWatchOrphaned(sessionId, () -> watch.onChange(path));
-            }
-        };
+    private Watcher watcher(String path, Watch watch) {
+        return watch == null ? null : session.watcher(() -> watch.onChange(path));
     }
 
-    private Op op(Write write) {
-        String path = chroot + write.path();
+    private CuratorOp operation(TransactionOp builder, Write write) throws Exception {
+        String path = absolute(write.path());
         if (write instanceof Write.Create create) {
-            return Op.create(path, create.data(), acls.of(create.path()), ZnodeAcls.mode(create));
+            return builder.create().withMode(mode(create)).forPath(path, create.data());
         }
         if (write instanceof Write.SetData set) {
-            return Op.setData(path, set.data(), set.version());
+            return builder.setData().withVersion(set.version()).forPath(path, set.data());
         }
         if (write instanceof Write.Delete delete) {
-            return Op.delete(path, delete.version());
+            return builder.delete().withVersion(delete.version()).forPath(path);
         }
-        return Op.check(path, ((Write.Check) write).version());
+        return builder.check().withVersion(((Write.Check) write).version()).forPath(path);
     }
 
-    private void complete(
-            CompletableFuture<List<WriteResult>> answer, int rc, List<Write> writes, List<OpResult> results) {
-        if (rc == Code.OK.intValue()) {
-            List<WriteResult> done = new ArrayList<>(writes.size());
-            for (int i = 0; i < writes.size(); i++) {
-                done.add(result(writes.get(i), results.get(i)));
-            }
-            answer.complete(done);
-            return;
+    private static CreateMode mode(Write.Create create) {
+        if (create.ephemeral()) {
+            return create.sequential() ? CreateMode.EPHEMERAL_SEQUENTIAL : CreateMode.EPHEMERAL;
         }
+        return create.sequential() ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
+    }
+
+    private List<WriteResult> results(List<Write> writes, CuratorEvent event) {
+        List<CuratorTransactionResult> results = event.getOpResults();
         for (int i = 0; results != null && i < results.size(); i++) {
-            if (results.get(i) instanceof OpResult.ErrorResult error
-                    && error.getErr() != Code.OK.intValue()
-                    && error.getErr() != Code.RUNTIMEINCONSISTENCY.intValue()) {
-                answer.completeExceptionally(
-                        failure(error.getErr(), writes.get(i).path()));
-                return;
+            // The writes before the one that failed have OK, and those after it RUNTIMEINCONSISTENCY.
+            int error = results.get(i).getError();
+            if (error != Code.OK.intValue() && error != Code.RUNTIMEINCONSISTENCY.intValue()) {
+                throw failure(error, writes.get(i).path());
             }
         }
-        answer.completeExceptionally(failure(rc, writes.get(0).path()));
+        checked(event, writes.get(0).path());
+        List<WriteResult> done = new ArrayList<>(writes.size());
+        for (CuratorTransactionResult result : results) {
+            String path = result.getResultPath() == null ? result.getForPath() : result.getResultPath();
+            done.add(new WriteResult(
+                    path.substring(chroot.length()),
+                    Optional.ofNullable(result.getResultStat()).map(ZooKeeperMetadataStore::stat)));
+        }
+        return done;
     }
 
-    private WriteResult result(Write write, OpResult result) {
-        if (result instanceof OpResult.CreateResult created) {
-            return new WriteResult(created.getPath().substring(chroot.length()), Optional.empty());
+    /** Returns the event unless it reports a failure. */
+    private static CuratorEvent checked(CuratorEvent event, String path) {
+        if (event.getResultCode() != Code.OK.intValue()) {
+            throw failure(event.getResultCode(), path);
         }
-        if (result instanceof OpResult.SetDataResult set) {
-            return new WriteResult(write.path(), Optional.of(stat(set.getStat())));
-        }
-        return new WriteResult(write.path(), Optional.empty());
+        return event;
     }
 
     private static Stat stat(org.apache.zookeeper.data.Stat stat) {
         return new Stat(stat.getCzxid(), stat.getMzxid(), stat.getVersion(), stat.getEphemeralOwner(), stat.getCtime());
     }
 
-    static MetadataStoreException failure(int rc, String path) {
+    private static MetadataStoreException failure(int rc, String path) {
         Code code = Code.get(rc);
         MetadataStoreException.Code ours = code == null
                 ? MetadataStoreException.Code.OTHER

@@ -3,35 +3,39 @@ package io.barnabas.coordination.zookeeper;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
 import io.barnabas.coordination.store.MetadataStoreException;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import org.apache.curator.RetryPolicy;
+import org.apache.curator.RetrySleeper;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.api.ACLProvider;
+import org.apache.curator.framework.api.BackgroundCallback;
+import org.apache.curator.framework.api.CuratorEvent;
+import org.apache.curator.framework.api.CuratorEventType;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooKeeper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The session with ZooKeeper, and the requests that wait for a connection.
+ * Curator's session with ZooKeeper, and the requests that wait for a connection.
  *
  * <pre>
  *   (start) --> connected <--> suspended --> lost --> connected in a new session
  * </pre>
  *
- * Only the servers end a session. While they have no quorum, no session expires. ZooKeeper's client gives its session up
- * all the same after some time without a server, and all brokers would lose their registrations together. So this class
- * resumes the session with a new client, until a server says that it has expired.
+ * Only the servers end a session: see {@link ResumingZooKeeperFactory}. If the client logs in, it counts as connected
+ * after the login. A refused login is repeated. If it is refused for longer than the session timeout, the session is
+ * given up, so that another broker can become the controller.
  *
- * <p>If the client logs in, it counts as connected after the login. A refused login is repeated. If it is refused for
- * longer than the session timeout, the session is given up, so that another broker can become the controller.
+ * <p>Requests wait here and not in Curator, whose queue has no limit, does not wait for the login, and would send an
+ * ephemeral znode to a later session.
  */
 final class ZooKeeperSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
@@ -40,85 +44,111 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private static final int CLOSE_WAIT_MS = 1_000;
     private static final int RETRY_MS = 1_000;
-    private static final int PASSWORD_BYTES = 16;
 
-    /** A session that a client can resume. The id 0 stands for a new one. */
-    record Resumption(long id, byte[] password, int timeoutMs) {}
+    /** What happens to a request without a connection. */
+    enum Delivery {
+        /** It waits, and it is repeated if its reply is lost. For reads and other idempotent requests. */
+        REPEATED,
+        /** It waits, but it is sent only once. */
+        ONCE,
+        /** It fails, because it belongs to the present session. */
+        IN_THIS_SESSION
+    }
 
-    /** Connects to ZooKeeper in the background. */
+    /** Starts one background operation of Curator. */
     @FunctionalInterface
-    interface Connector {
-        ZooKeeper connect(Watcher watcher, Resumption session) throws IOException;
+    interface Operation {
+        void start(CuratorFramework curator, BackgroundCallback callback) throws Exception;
     }
 
-    /** One request, and the connection on which it was sent. */
-    interface Request {
-        void send(ZooKeeper zookeeper, int connection);
+    private record Request<T>(
+            String path,
+            Delivery delivery,
+            Operation operation,
+            Function<CuratorEvent, T> reply,
+            CompletableFuture<T> answer) {
+        void fail(MetadataStoreException.Code code, String reason) {
+            answer.completeExceptionally(new MetadataStoreException(code, path, code + " for " + path + ": " + reason));
+        }
     }
 
-    private record Waiting(CompletableFuture<?> answer, String path, Runnable request) {}
+    /** Curator has one policy for all operations, and it must not repeat a write whose reply was lost. */
+    private static final class NoRetries implements RetryPolicy {
+        @Override
+        public boolean allowRetry(int retryCount, long elapsedTimeMs, RetrySleeper sleeper) {
+            return false;
+        }
 
-    private final Connector connector;
+        @Override
+        public boolean allowRetry(Throwable failure) {
+            return false;
+        }
+    }
+
+    private final ResumingZooKeeperFactory clients;
+    private final CuratorFramework curator;
     private final boolean login;
     private final SessionMetrics metrics;
     private final List<SessionStateListener> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> firstConnected = new CompletableFuture<>();
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
-    /** Changed under the lock. */
-    private volatile ZooKeeper zookeeper;
+    private final List<Request<?>> waiting = new ArrayList<>();
+    /** Watches of clients that gave up. They fire when the session is resumed, because changes were missed. */
+    private final List<Runnable> orphanedWatches = new ArrayList<>();
 
     private boolean connected;
     /** Counts connections, so that a failure of an earlier connection can be recognised. */
     private int connections;
 
     private boolean closed;
-    private volatile Resumption session;
-    /** The monotonic time at which the client began to resume the session, or null. */
-    private Long resumingSinceNs;
     /** The monotonic time since which all logins have failed, or null. */
     private Long refusedSinceNs;
-    /** Watches of clients that gave up. They fire when the session is resumed, because changes were missed. */
-    private final List<Runnable> orphanedWatches = new ArrayList<>();
 
     /**
+     * @param servers without a chroot
      * @param login whether the client logs in
-     * @param timeoutMs the session timeout to ask for
      */
-    ZooKeeperSession(Connector connector, boolean login, int timeoutMs, SessionMetrics metrics) {
-        this.metrics = metrics;
-        metrics.showState(this::state);
-        this.connector = connector;
+    ZooKeeperSession(
+            String servers, ResumingZooKeeperFactory clients, ACLProvider acls, boolean login, SessionMetrics metrics) {
+        this.clients = clients;
         this.login = login;
-        this.session = none(timeoutMs);
+        this.metrics = metrics;
+        metrics.showState(() -> clients.state().toString());
+        curator = CuratorFrameworkFactory.builder()
+                .connectString(servers)
+                .zookeeperFactory(clients)
+                .sessionTimeoutMs(clients.timeoutMs())
+                // Without a connection, an operation fails instead of entering Curator's queue.
+                .connectionTimeoutMs(0)
+                .retryPolicy(new NoRetries())
+                .aclProvider(acls)
+                // The default is this machine's address.
+                .defaultData(null)
+                // The tracker would replace the operator's addresses with those that the servers have for each other.
+                .ensembleTracker(false)
+                .waitForShutdownTimeoutMs(CLOSE_WAIT_MS)
+                .build();
+        // Unlike a ConnectionStateListener, this listener is told of logins, and it runs in order with the replies.
+        curator.getCuratorListenable().addListener((client, event) -> {
+            if (event.getType() == CuratorEventType.WATCHED) {
+                onStateChanged(event.getWatchedEvent().getState());
+            }
+        });
     }
 
-    private static Resumption none(int timeoutMs) {
-        return new Resumption(0, new byte[PASSWORD_BYTES], timeoutMs);
-    }
-
-    private String state() {
-        ZooKeeper client = zookeeper;
-        return String.valueOf(client == null ? ZooKeeper.States.CONNECTING : client.getState());
-    }
-
-    /** Opens the first session, in the background. */
-    void start() {
-        open();
+    /** Opens the first session, in the background. The result fails if the login fails, and its message says why. */
+    CompletableFuture<Void> start() {
+        curator.start();
+        return firstConnected;
     }
 
     /** Id of the session, 0 when there is none. */
     long id() {
-        return session.id();
+        return clients.sessionId();
     }
 
     /** The timeout to which the servers agreed, in milliseconds. */
     int timeoutMs() {
-        return session.timeoutMs();
-    }
-
-    /** Completes when the first session is open. Fails if its login fails, and the message says why. */
-    CompletableFuture<Void> firstConnected() {
-        return firstConnected;
+        return clients.timeoutMs();
     }
 
     void addListener(SessionStateListener listener) {
@@ -126,77 +156,90 @@ final class ZooKeeperSession implements AutoCloseable {
     }
 
     /**
-     * Runs the request now, or when there is a connection again.
+     * Starts the operation now, or when there is a connection again. Replies arrive in order, on ZooKeeper's event thread.
      *
-     * @param mayWait false for a request that belongs to the present session
+     * @param path the znode, for error messages
+     * @param reply returns the result for ZooKeeper's reply, or throws the failure
      */
-    void whenConnected(CompletableFuture<?> answer, String path, boolean mayWait, Request request) {
-        ZooKeeper current;
+    <T> CompletableFuture<T> send(
+            String path, Delivery delivery, Operation operation, Function<CuratorEvent, T> reply) {
+        Request<T> request = new Request<>(path, delivery, operation, reply, new CompletableFuture<>());
+        if (delivery == Delivery.IN_THIS_SESSION) {
+            // The lock keeps a new session from starting between the check and the operation.
+            synchronized (this) {
+                sendOrWait(request, -1);
+            }
+        } else {
+            sendOrWait(request, -1);
+        }
+        return request.answer();
+    }
+
+    /** @param lostConnection the connection on which the request has failed, or -1 */
+    private <T> void sendOrWait(Request<T> request, int lostConnection) {
         int connection;
+        boolean usable;
         synchronized (this) {
-            current = zookeeper;
             connection = connections;
-            if (closed || (!connected && (!mayWait || waiting.size() >= MAX_WAITING))) {
-                answer.completeExceptionally(
-                        new MetadataStoreException(MetadataStoreException.Code.CONNECTION_LOSS, path));
-                return;
-            }
-            if (!connected) {
-                waiting.add(new Waiting(answer, path, () -> whenConnected(answer, path, mayWait, request)));
+            // The client reports failed requests before the lost connection, so that one may still count as open.
+            usable = connected && connection > lostConnection;
+            if (!usable && !closed && request.delivery() != Delivery.IN_THIS_SESSION && waiting.size() < MAX_WAITING) {
+                waiting.add(request);
                 return;
             }
         }
-        metrics.onRequest(answer);
+        if (!usable) {
+            request.fail(MetadataStoreException.Code.CONNECTION_LOSS, "no connection to ZooKeeper");
+            return;
+        }
+        long beginNs = System.nanoTime();
         try {
-            request.send(current, connection);
+            request.operation().start(curator, (client, event) -> {
+                metrics.onReply(System.nanoTime() - beginNs);
+                onReply(request, connection, event);
+            });
         } catch (IllegalArgumentException e) {
-            answer.completeExceptionally(new MetadataStoreException(
-                    MetadataStoreException.Code.OTHER, path, "not a path: " + path + " (" + e.getMessage() + ")"));
+            request.fail(MetadataStoreException.Code.OTHER, "not a path (" + e.getMessage() + ")");
+        } catch (Exception e) {
+            // Curator has been closed since the check.
+            request.fail(MetadataStoreException.Code.CONNECTION_LOSS, e.toString());
         }
     }
 
-    /**
-     * Repeats a read whose reply was lost, on the next connection, which may be there already.
-     *
-     * @param connection the connection on which it was sent
-     */
-    <T> boolean repeat(
-            int rc, int connection, CompletableFuture<T> answer, String path, Supplier<CompletableFuture<T>> read) {
-        boolean repeatable = rc == Code.CONNECTIONLOSS.intValue()
-                || rc == Code.SESSIONEXPIRED.intValue()
-                || rc == Code.AUTHFAILED.intValue();
-        Runnable again = () -> read.get().whenComplete((value, thrown) -> {
-            if (thrown == null) {
-                answer.complete(value);
-            } else {
-                answer.completeExceptionally(thrown);
-            }
-        });
-        boolean now;
-        synchronized (this) {
-            if (!repeatable || closed || waiting.size() >= MAX_WAITING) {
-                return false;
-            }
-            now = connected && connections > connection;
-            if (!now) {
-                // The client reports failed requests before the lost connection, so this one may still count as open.
-                waiting.add(new Waiting(answer, path, again));
-                return true;
-            }
+    private <T> void onReply(Request<T> request, int connection, CuratorEvent event) {
+        int code = event.getResultCode();
+        boolean lost = code == Code.CONNECTIONLOSS.intValue()
+                || code == Code.SESSIONEXPIRED.intValue()
+                || code == Code.AUTHFAILED.intValue();
+        if (lost && request.delivery() == Delivery.REPEATED) {
+            sendOrWait(request, connection);
+            return;
         }
-        again.run();
-        return true;
+        try {
+            request.answer().complete(request.reply().apply(event));
+        } catch (RuntimeException e) {
+            request.answer().completeExceptionally(e);
+        }
     }
 
-    /**
-     * Called with a watch when its client has given up. It fires if the session is resumed, and ends with the session
-     * otherwise.
-     *
-     * @param sessionId the session in which it was set
-     */
-    void onWatchOrphaned(long sessionId, Runnable watch) {
+    /** Returns a watcher for the present session. A resumed client has no watches, so it also fires when there is one. */
+    Watcher watcher(Runnable watch) {
+        long sessionId = id();
+        return event -> {
+            // Without a path it is an event of the session.
+            if (event.getPath() != null) {
+                watch.run();
+            } else if (event.getState() == KeeperState.Expired
+                    || (event.getState() == KeeperState.AuthFailed
+                            && !clients.state().isAlive())) {
+                onWatchOrphaned(sessionId, watch);
+            }
+        };
+    }
+
+    private void onWatchOrphaned(long sessionId, Runnable watch) {
         synchronized (this) {
-            if (sessionId != session.id()) {
+            if (sessionId != id()) {
                 return;
             }
             if (!connected) {
@@ -208,54 +251,25 @@ final class ZooKeeperSession implements AutoCloseable {
     }
 
     /** As if the servers had ended the session. */
-    void expire() {
-        ZooKeeper current;
-        synchronized (this) {
-            current = zookeeper;
-            session = none(session.timeoutMs());
-        }
-        current.getTestable().injectSessionExpiration();
+    synchronized void expire() {
+        connected = false;
+        clients.expire();
     }
 
     @Override
     public void close() {
-        List<Waiting> dropped;
-        ZooKeeper last;
+        List<Request<?>> dropped;
         synchronized (this) {
             closed = true;
             connected = false;
-            last = zookeeper;
-            dropped = takeWaiting();
+            dropped = take(waiting);
         }
-        dropped.forEach(w -> w.answer()
-                .completeExceptionally(new MetadataStoreException(
-                        MetadataStoreException.Code.CONNECTION_LOSS, w.path(), "the store is closed")));
-        try {
-            if (last != null) {
-                last.close(CLOSE_WAIT_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        dropped.forEach(request -> request.fail(MetadataStoreException.Code.CONNECTION_LOSS, "the store is closed"));
+        clients.close();
+        curator.close();
     }
 
-    private void open() {
-        try {
-            // The lock holds back the first event until the field is set.
-            synchronized (this) {
-                if (!closed) {
-                    zookeeper = connector.connect(this::onEvent, session);
-                }
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.error("[ZooKeeperClient Kafka server] Could not open a session. Trying again in {} ms.", RETRY_MS, e);
-            later(this::open);
-        }
-    }
-
-    private void onEvent(WatchedEvent event) {
-        // There is no state if the JAAS section has no user.
-        KeeperState state = event.getState() == null ? KeeperState.AuthFailed : event.getState();
+    private void onStateChanged(KeeperState state) {
         metrics.onEvent(state);
         switch (state) {
             case SyncConnected -> {
@@ -267,32 +281,32 @@ final class ZooKeeperSession implements AutoCloseable {
             case Disconnected -> onDisconnected();
             case Expired -> onExpired();
             case AuthFailed -> onAuthFailed();
-            default -> LOG.debug("ignored session event {}", event);
+            default -> LOG.debug("Ignoring the session state {}", state);
         }
     }
 
     private void onConnected() {
-        boolean newSession;
-        long id;
-        List<Runnable> ready = new ArrayList<>();
+        long previousId;
+        List<Runnable> watches;
+        List<Request<?>> requests;
         synchronized (this) {
-            id = zookeeper.getSessionId();
-            newSession = session.id() != id;
-            session = new Resumption(id, zookeeper.getSessionPasswd(), zookeeper.getSessionTimeout());
-            resumingSinceNs = null;
+            previousId = id();
+            clients.remember();
             refusedSinceNs = null;
             connections++;
             connected = !closed;
-            ready.addAll(orphanedWatches);
-            orphanedWatches.clear();
-            takeWaiting().forEach(w -> ready.add(w.request()));
+            watches = take(orphanedWatches);
+            requests = take(waiting);
         }
+        long id = id();
         if (firstConnected.isDone()) {
+            boolean newSession = id != previousId;
             LOG.info("[ZooKeeperClient Kafka server] {}.", newSession ? "Connected in a new session" : "Reconnected");
             listeners.forEach(newSession ? l -> l.onNewSession(id) : SessionStateListener::onReconnected);
         }
         firstConnected.complete(null);
-        ready.forEach(Runnable::run);
+        watches.forEach(Runnable::run);
+        requests.forEach(request -> sendOrWait(request, -1));
     }
 
     private void onDisconnected() {
@@ -307,37 +321,27 @@ final class ZooKeeperSession implements AutoCloseable {
         listeners.forEach(SessionStateListener::onSuspended);
     }
 
-    /** The client has given up, or a server has told it that the session has expired. */
+    /** Curator counts the session as lost, and has created the next client. The session is over only if that one does not resume it. */
     private void onExpired() {
-        boolean lost;
+        if (id() == 0) {
+            onLost("Session expired.");
+        } else {
+            onDisconnected();
+        }
+    }
+
+    private void onLost(String reason) {
         synchronized (this) {
             connected = false;
-            long now = System.nanoTime();
-            // A client gives up after more than the timeout. If this one ended earlier, a server has answered it.
-            lost = session.id() == 0
-                    || resumingSinceNs != null
-                            && now - resumingSinceNs < TimeUnit.MILLISECONDS.toNanos(session.timeoutMs());
-            resumingSinceNs = lost ? null : Long.valueOf(now);
-            if (lost) {
-                session = none(session.timeoutMs());
-                orphanedWatches.clear();
-            }
+            orphanedWatches.clear();
         }
-        if (lost) {
-            LOG.warn("[ZooKeeperClient Kafka server] Session expired.");
-            listeners.forEach(SessionStateListener::onLost);
-        }
-        open();
+        LOG.warn("[ZooKeeperClient Kafka server] {}", reason);
+        listeners.forEach(SessionStateListener::onLost);
     }
 
     private void onAuthFailed() {
-        ZooKeeper failed;
-        boolean refused;
-        synchronized (this) {
-            failed = zookeeper;
-            // If the login fails before a server is asked, the client lives on without one.
-            refused = !failed.getState().isAlive();
-        }
+        // If the login fails before a server is asked, the client lives on without one.
+        boolean refused = !clients.state().isAlive();
         if (!firstConnected.isDone()) {
             firstConnected.completeExceptionally(ClientLogin.failure(refused));
         }
@@ -349,54 +353,45 @@ final class ZooKeeperSession implements AutoCloseable {
                 "[ZooKeeperClient Kafka server] The login {}. Trying again in {} ms.",
                 refused ? "was refused" : "failed before ZooKeeper was asked",
                 RETRY_MS);
-        boolean lost = giveUpIfRefusedForLong();
-        later(() -> loginAgain(failed, lost));
-    }
-
-    /** Whether the session has been given up. */
-    private boolean giveUpIfRefusedForLong() {
-        synchronized (this) {
-            long now = System.nanoTime();
-            if (refusedSinceNs == null) {
-                refusedSinceNs = now;
-            }
-            if (session.id() == 0 || now - refusedSinceNs < TimeUnit.MILLISECONDS.toNanos(session.timeoutMs())) {
-                return false;
-            }
-            session = none(session.timeoutMs());
-            orphanedWatches.clear();
+        if (isRefusedForLong() && id() != 0) {
+            clients.forget();
+            onLost("Session given up, because no login has succeeded during its timeout.");
         }
-        LOG.warn("[ZooKeeperClient Kafka server] Session given up, because no login has succeeded during its timeout.");
-        listeners.forEach(SessionStateListener::onLost);
-        return true;
+        loginAgainLater();
     }
 
-    private void loginAgain(ZooKeeper failed, boolean lost) {
+    private synchronized boolean isRefusedForLong() {
+        if (refusedSinceNs == null) {
+            refusedSinceNs = System.nanoTime();
+        }
+        return System.nanoTime() - refusedSinceNs >= TimeUnit.MILLISECONDS.toNanos(timeoutMs());
+    }
+
+    private void loginAgainLater() {
+        CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
+                .execute(clients.forPresentClient(this::loginAgain));
+    }
+
+    private void loginAgain() {
+        if (id() != 0 && clients.state().isAlive()) {
+            try {
+                clients.closeSocket();
+            } catch (IOException e) {
+                LOG.debug("The connection without a login was closed already", e);
+            }
+            return;
+        }
         try {
-            if (lost) {
-                failed.close(CLOSE_WAIT_MS);
-            } else if (failed.getState().isAlive()) {
-                // The client connects again and logs in first. To close the client would end the session.
-                failed.getTestable().closeSocket();
-                return;
-            }
-        } catch (IOException e) {
-            LOG.debug("The connection without a login was closed already", e);
-            return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return;
+            curator.getZookeeperClient().reset();
+        } catch (Exception e) {
+            LOG.error("[ZooKeeperClient Kafka server] Could not open a session. Trying again in {} ms.", RETRY_MS, e);
+            loginAgainLater();
         }
-        open();
     }
 
-    private List<Waiting> takeWaiting() {
-        List<Waiting> taken = new ArrayList<>(waiting);
-        waiting.clear();
+    private static <T> List<T> take(List<T> items) {
+        List<T> taken = List.copyOf(items);
+        items.clear();
         return taken;
-    }
-
-    private static void later(Runnable task) {
-        CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(task);
     }
 }

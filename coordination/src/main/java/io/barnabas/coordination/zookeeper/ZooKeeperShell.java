@@ -146,7 +146,10 @@ public final class ZooKeeperShell extends ZooKeeperMain {
             ClientSettings settings = ClientSettings.of(config);
             var finding = new ZooKeeperProbe(ConnectString.parse(server), settings).look(PROBE_TIMEOUT_MS);
             if (!finding.answers()) {
-                exit("No connection to ZooKeeper at " + server + ": " + finding.text(CommandSession.USUAL_ADVICE), 1);
+                exit(
+                        "No connection to ZooKeeper at " + server + ": "
+                                + finding.text(ZooKeeperConnector.COMMAND_ADVICE),
+                        1);
             }
             return settings;
         } catch (io.barnabas.coordination.CoordinationException e) {

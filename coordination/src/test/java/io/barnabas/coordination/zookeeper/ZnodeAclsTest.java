@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.zookeeper.ZooKeeper;
+import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,7 +80,7 @@ class ZnodeAclsTest {
 
     /** All ACLs below a chroot, which is named "/". */
     private static Map<String, String> acls(String chroot) throws Exception {
-        try (ZooKeeper client = CommandSession.open(config(chroot, false))) {
+        try (CuratorFramework client = Acls.connect(config(chroot, false))) {
             return Acls.below(client, "/");
         }
     }

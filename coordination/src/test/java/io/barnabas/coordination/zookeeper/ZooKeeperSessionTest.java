@@ -8,14 +8,15 @@ import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.Await;
-import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.curator.framework.imps.DefaultACLProvider;
 import org.apache.zookeeper.Testable;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -27,22 +28,23 @@ import org.junit.jupiter.api.Test;
 
 /** The login's events, without a server. */
 class ZooKeeperSessionTest {
-    private static final int TIMEOUT_MS = 50;
+    private static final int SHORT_TIMEOUT_MS = 50;
+    private static final int LONG_TIMEOUT_MS = 60_000;
     private static final long SESSION = 7;
 
-    private final List<String> told = Collections.synchronizedList(new ArrayList<>());
+    private final SessionEvents told = new SessionEvents();
     private final List<Long> resumed = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger closedSockets = new AtomicInteger();
     private final Metrics metrics = new Metrics();
-    private final ZooKeeperSession session =
-            new ZooKeeperSession(this::connect, true, TIMEOUT_MS, new SessionMetrics(metrics));
+    private ZooKeeperSession session;
+    private int timeoutMs;
     private volatile ZooKeeper.States state = ZooKeeper.States.CONNECTED;
     private volatile Watcher watcher;
 
     /** A client that never reaches a server. The test sends its events. */
     private final class Client extends ZooKeeper {
         Client() throws IOException {
-            super("127.0.0.1:1", TIMEOUT_MS, event -> {}, new PlainClientConfig());
+            super("127.0.0.1:1", timeoutMs, event -> {}, new PlainClientConfig());
         }
 
         @Override
@@ -52,7 +54,7 @@ class ZooKeeperSessionTest {
 
         @Override
         public int getSessionTimeout() {
-            return TIMEOUT_MS;
+            return timeoutMs;
         }
 
         @Override
@@ -81,7 +83,8 @@ class ZooKeeperSessionTest {
         }
     }
 
-    private ZooKeeper connect(Watcher events, ZooKeeperSession.Resumption resumption) throws IOException {
+    private ZooKeeper connect(String servers, Watcher events, ResumingZooKeeperFactory.Resumption resumption)
+            throws IOException {
         watcher = events;
         resumed.add(resumption.id());
         return new Client();
@@ -91,29 +94,20 @@ class ZooKeeperSessionTest {
         watcher.process(new WatchedEvent(EventType.None, event, null));
     }
 
-    private void connectAndLogIn() {
-        session.addListener(new SessionStateListener() {
-            @Override
-            public void onSuspended() {
-                told.add("suspended");
-            }
+    private CompletableFuture<Void> start(int sessionTimeoutMs) {
+        timeoutMs = sessionTimeoutMs;
+        session = new ZooKeeperSession(
+                "127.0.0.1:1",
+                new ResumingZooKeeperFactory(this::connect, timeoutMs),
+                new DefaultACLProvider(),
+                true,
+                new SessionMetrics(metrics));
+        session.addListener(told);
+        return session.start();
+    }
 
-            @Override
-            public void onReconnected() {
-                told.add("reconnected");
-            }
-
-            @Override
-            public void onLost() {
-                told.add("lost");
-            }
-
-            @Override
-            public void onNewSession(long sessionId) {
-                told.add("new");
-            }
-        });
-        session.start();
+    private void connectAndLogIn(int sessionTimeoutMs) {
+        start(sessionTimeoutMs);
         send(KeeperState.SyncConnected);
         send(KeeperState.SaslAuthenticated);
     }
@@ -125,20 +119,20 @@ class ZooKeeperSessionTest {
 
     @Test
     void shouldBeConnectedAfterTheLogin() {
-        session.start();
+        CompletableFuture<Void> connected = start(LONG_TIMEOUT_MS);
 
         send(KeeperState.SyncConnected);
-        assertFalse(session.firstConnected().isDone());
+        assertFalse(connected.isDone());
 
         send(KeeperState.SaslAuthenticated);
-        assertTrue(session.firstConnected().isDone());
+        assertTrue(connected.isDone());
         assertEquals(SESSION, session.id());
     }
 
     @Test
     void shouldLogInAgainWithTheSameClientIfItLives() {
         // Given
-        connectAndLogIn();
+        connectAndLogIn(LONG_TIMEOUT_MS);
         send(KeeperState.Disconnected);
 
         // When
@@ -147,10 +141,10 @@ class ZooKeeperSessionTest {
 
         // Then
         Await.until("a new connection", () -> closedSockets.get() == 1);
-        assertEquals(List.of("suspended"), told);
+        assertEquals(List.of("suspended"), told.seen());
         assertEquals(List.of(0L), resumed);
         send(KeeperState.SaslAuthenticated);
-        assertEquals(List.of("suspended", "reconnected"), told);
+        assertEquals(List.of("suspended", "reconnected"), told.seen());
         assertEquals(
                 "2 SyncConnects, 2 SaslAuthentications, 1 Disconnects, 1 AuthFailures, 0 Expires",
                 Stream.of("SyncConnects", "SaslAuthentications", "Disconnects", "AuthFailures", "Expires")
@@ -166,18 +160,45 @@ class ZooKeeperSessionTest {
     @Test
     void shouldGiveTheSessionUpIfLoginsAreRefusedForLongerThanItsTimeout() {
         // Given
-        connectAndLogIn();
+        connectAndLogIn(SHORT_TIMEOUT_MS);
         state = ZooKeeper.States.AUTH_FAILED;
 
         // When
         send(KeeperState.AuthFailed);
-        assertEquals(List.of("suspended"), told);
-        Await.pause(2 * TIMEOUT_MS);
+        assertEquals(List.of("suspended"), told.seen());
+        Await.until("a client that resumes, a second later", () -> resumed.equals(List.of(0L, SESSION)));
         send(KeeperState.AuthFailed);
 
         // Then
-        assertEquals(List.of("suspended", "lost"), told);
-        Await.until("another client for each", () -> resumed.size() == 3);
+        assertEquals(List.of("suspended", "lost"), told.seen());
+        Await.until("a third client", () -> resumed.size() == 3);
         assertEquals(0, resumed.get(2));
+    }
+
+    @Test
+    void shouldReportTheLossOnlyWhenAServerRefusesToResumeTheSession() {
+        // Given
+        connectAndLogIn(LONG_TIMEOUT_MS);
+        Watcher first = watcher;
+
+        // When
+        send(KeeperState.Expired);
+        first.process(new WatchedEvent(EventType.None, KeeperState.SaslAuthenticated, null));
+
+        // Then: the late event of the replaced client is ignored.
+        assertEquals(List.of("suspended"), told.seen());
+        send(KeeperState.Expired);
+        assertEquals(List.of("suspended", "lost"), told.seen());
+        assertEquals(List.of(0L, SESSION, 0L), resumed);
+    }
+
+    @Test
+    void shouldFailTheStartIfTheLoginHasNoUser() {
+        CompletableFuture<Void> connected = start(LONG_TIMEOUT_MS);
+        state = ZooKeeper.States.AUTH_FAILED;
+
+        send(null);
+
+        assertTrue(connected.isCompletedExceptionally());
     }
 }

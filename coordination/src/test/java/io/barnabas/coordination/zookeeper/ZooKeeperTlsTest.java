@@ -18,8 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooKeeper;
+import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ class ZooKeeperTlsTest {
         }
 
         // Then
-        try (ZooKeeper client = CommandSession.open(config)) {
+        try (CuratorFramework client = Acls.connect(config)) {
             assertEquals("x509:CN=broker,O=Test:31,world:anyone:1", Acls.of(client, path));
         }
     }
@@ -106,9 +105,10 @@ class ZooKeeperTlsTest {
         trust(certificates.trustStore(Format.PKCS12));
         identify(certificates.keyStore("broker", Format.PKCS12));
         SecuredServer.logIn(dir, "kafka", SecuredServer.PASSWORD);
-        try (ZooKeeper client =
-                CommandSession.open(new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, true, settings))) {
-            client.create("/both", null, new ZnodeAcls(true).of("/both"), CreateMode.PERSISTENT);
+        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, true, settings);
+        try (MetadataStore store = ZooKeeperConnector.connect(config);
+                CuratorFramework client = Acls.connect(config)) {
+            Await.value(store.multi(List.of(Write.create("/both", null))));
 
             assertEquals(
                     "sasl:kafka:31,world:anyone:1,x509:CN=broker,O=Test:31",

@@ -12,8 +12,11 @@ public final class TestLogging {
     private static final Level LEAST =
             Level.valueOf(System.getProperty("barnabas.testkit.log", "warning").toUpperCase(Locale.ROOT));
     /** They warn about every connection that ends, and here brokers often stop. */
-    private static final List<String> ONLY_ERRORS =
-            List.of("org.apache.zookeeper.", "kafka.controller.RequestSendThread", "kafka.server.ReplicaFetcherThread");
+    private static final List<String> ONLY_ERRORS = List.of(
+            "org.apache.curator.",
+            "org.apache.zookeeper.",
+            "kafka.controller.RequestSendThread",
+            "kafka.server.ReplicaFetcherThread");
 
     private static final boolean HAS_SLF4J = hasSlf4j();
 

@@ -1,5 +1,10 @@
 package io.barnabas.tests.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -29,7 +34,29 @@ class LayersTest {
                 .resideOutsideOfPackage("io.barnabas.coordination.zookeeper..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.apache.zookeeper..")
+                .resideInAnyPackage("org.apache.zookeeper..", "org.apache.curator..")
+                .check(product);
+    }
+
+    @Test
+    void shouldReachZooKeeperOnlyThroughCurator() {
+        String factory = "io.barnabas.coordination.zookeeper.ResumingZooKeeperFactory";
+        noClasses()
+                .that()
+                .haveNameNotMatching(factory + ".*|.*\\.ZooKeeperShell(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo("org.apache.zookeeper.ZooKeeper")
+                .orShould()
+                .callMethodWhere(target(name("getZooKeeper")))
+                .check(product);
+        // What Curator lacks. None of these methods sends a request.
+        noClasses()
+                .that()
+                .haveNameMatching(factory + ".*")
+                .should()
+                .accessTargetWhere(targetOwner(name("org.apache.zookeeper.ZooKeeper"))
+                        .and(not(target(nameMatching("<init>|getSession(Id|Passwd|Timeout)|getState|getTestable")))))
                 .check(product);
     }
 

@@ -1,0 +1,157 @@
+package io.barnabas.coordination.zookeeper;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.StaticHostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/**
+ * Creates ZooKeeper's clients for Curator, and passes the session from one client to the next. It is the only class that
+ * touches such a client, and it sends no request.
+ *
+ * <p>Servers without a quorum expire no session. Curator and ZooKeeper's client give theirs up all the same after the
+ * session timeout, and all brokers would lose their registrations together. So the next client resumes the session, until
+ * a server refuses it.
+ */
+final class ResumingZooKeeperFactory implements ZookeeperFactory {
+    private static final int PASSWORD_BYTES = 16;
+
+    /** A session that a client can resume. The id 0 stands for a new one. */
+    record Resumption(long id, byte[] password, int timeoutMs) {}
+
+    /** Creates a client, which connects in the background. */
+    @FunctionalInterface
+    interface Connector {
+        ZooKeeper connect(String servers, Watcher watcher, Resumption session) throws IOException;
+    }
+
+    private final Connector connector;
+    /** Each client has its own event thread. This lock holds back the events of a new client until the old one's last is handled. */
+    private final Object events = new Object();
+
+    private volatile Resumption session;
+    private volatile ZooKeeper client;
+    /** Counts the clients. */
+    private int generation;
+    /** The monotonic time at which the client began to resume the session, or null. */
+    private Long resumingSinceNs;
+
+    private boolean closed;
+
+    /** @param timeoutMs the session timeout to ask for */
+    ResumingZooKeeperFactory(Connector connector, int timeoutMs) {
+        this.connector = connector;
+        this.session = none(timeoutMs);
+    }
+
+    static Connector connector(ZKClientConfig settings) {
+        return (servers, watcher, session) -> new ZooKeeper(
+                servers,
+                session.timeoutMs(),
+                watcher,
+                session.id(),
+                session.password(),
+                false,
+                new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()),
+                settings);
+    }
+
+    private static Resumption none(int timeoutMs) {
+        return new Resumption(0, new byte[PASSWORD_BYTES], timeoutMs);
+    }
+
+    @Override
+    public synchronized ZooKeeper newZooKeeper(String servers, int timeoutMs, Watcher curator, boolean readOnly)
+            throws IOException {
+        if (closed) {
+            throw new IOException("The session is closed");
+        }
+        int own = ++generation;
+        resumingSinceNs = session.id() == 0 ? null : Long.valueOf(System.nanoTime());
+        client = connector.connect(servers, event -> runIfCurrent(own, () -> forward(event, curator)), session);
+        return client;
+    }
+
+    private void forward(WatchedEvent event, Watcher curator) {
+        if (event.getState() == KeeperState.Expired) {
+            forgetIfRefused();
+        }
+        // There is no state if the JAAS section has no user, and Curator would drop the event.
+        curator.process(
+                event.getState() == null ? new WatchedEvent(EventType.None, KeeperState.AuthFailed, null) : event);
+    }
+
+    /** A client gives up after the session timeout or later. If a resuming one has ended earlier, a server has refused it. */
+    private synchronized void forgetIfRefused() {
+        if (resumingSinceNs != null
+                && System.nanoTime() - resumingSinceNs < TimeUnit.MILLISECONDS.toNanos(session.timeoutMs())) {
+            forget();
+        }
+    }
+
+    /** Returns a task that runs the given one between two events, unless the present client has been replaced by then. */
+    synchronized Runnable forPresentClient(Runnable task) {
+        int own = generation;
+        return () -> runIfCurrent(own, task);
+    }
+
+    private void runIfCurrent(int own, Runnable task) {
+        synchronized (events) {
+            if (isCurrent(own)) {
+                task.run();
+            }
+        }
+    }
+
+    private synchronized boolean isCurrent(int own) {
+        return own == generation && !closed;
+    }
+
+    /** Keeps the session of the connected client for the next ones. */
+    synchronized void remember() {
+        session = new Resumption(client.getSessionId(), client.getSessionPasswd(), client.getSessionTimeout());
+        resumingSinceNs = null;
+    }
+
+    /** Makes the next client open a new session. */
+    synchronized void forget() {
+        session = none(session.timeoutMs());
+    }
+
+    /** The id of the remembered session, 0 when there is none. */
+    long sessionId() {
+        return session.id();
+    }
+
+    /** The session timeout to which the servers agreed, in milliseconds. */
+    int timeoutMs() {
+        return session.timeoutMs();
+    }
+
+    ZooKeeper.States state() {
+        return client == null ? ZooKeeper.States.CONNECTING : client.getState();
+    }
+
+    /** Makes the client connect and log in again. To close the client would end the session. */
+    void closeSocket() throws IOException {
+        client.getTestable().closeSocket();
+    }
+
+    /** Acts as if the servers had ended the session. */
+    void expire() {
+        forget();
+        client.getTestable().injectSessionExpiration();
+    }
+
+    /** Creates no more clients. Curator closes the last one. */
+    synchronized void close() {
+        closed = true;
+    }
+}
