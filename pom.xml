@@ -89,6 +89,11 @@
       </dependency>
       <dependency>
         <groupId>io.barnabas</groupId>
+        <artifactId>barnabas-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
         <artifactId>barnabas-coordination</artifactId>
         <version>${project.version}</version>
       </dependency>

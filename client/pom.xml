@@ -18,6 +18,7 @@
     <module>message-generator</module>
     <module>protocol</module>
     <module>clients</module>
+    <module>cli</module>
     <module>schemas</module>
     <module>connect</module>
     <module>sql</module>

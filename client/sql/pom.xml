@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>barnabas-schemas</artifactId>
       <exclusions>
         <!-- Flink's component has the libraries, and only Avro is supported. -->

@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
       <artifactId>barnabas-broker</artifactId>
     </dependency>
     <dependency>

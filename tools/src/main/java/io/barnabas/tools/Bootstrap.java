@@ -1,5 +1,7 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.zookeeper.LiveBrokers;
@@ -7,41 +9,47 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.io.PrintStream;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
 
-/** Finds the brokers for a command, from the current option or from one in older documents. */
-public final class Bootstrap {
-    public static final String OPTION = "bootstrap-server";
-    public static final String BROKER_LIST = "broker-list";
-    public static final String ZOOKEEPER = "zookeeper";
-
+/** The options that name the brokers: the current one, and two from older documents. A Picocli mixin. */
+final class Bootstrap {
     private static final int ZOOKEEPER_TIMEOUT_MS = 6000;
 
-    private Bootstrap() {}
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
 
-    /** Whether any of the options is there. */
-    public static boolean isGiven(Options options) {
-        return options.has(OPTION) || options.has(BROKER_LIST) || options.has(ZOOKEEPER);
+    @Option(names = "--broker-list", hidden = true)
+    String brokerList;
+
+    @Option(names = "--zookeeper", hidden = true)
+    String zooKeeper;
+
+    /** @throws UsageException if none of the options is there */
+    void require() {
+        if (bootstrapServer == null && brokerList == null && zooKeeper == null) {
+            throw UsageException.missing("bootstrap-server");
+        }
     }
 
     /**
-     * Returns the servers, or null if there are none. Prints on {@code err} how an old option was interpreted.
+     * Returns the servers. Prints on {@code err} how an old option was interpreted.
      *
+     * @throws UsageException if none of the options is there
      * @throws ToolException if only ZooKeeper is given and it has no registered broker
      */
-    public static String servers(Options options, PrintStream err) {
-        if (options.has(OPTION)) {
-            return options.value(OPTION);
+    String servers(PrintStream err) {
+        require();
+        if (bootstrapServer != null) {
+            return bootstrapServer;
         }
-        if (options.has(BROKER_LIST)) {
+        if (brokerList != null) {
             err.println("Note: --broker-list is the old name of --bootstrap-server.");
-            return options.value(BROKER_LIST);
+            return brokerList;
         }
-        if (options.has(ZOOKEEPER)) {
-            String servers = registeredIn(options.value(ZOOKEEPER));
-            err.println("Note: --zookeeper is gone; using --bootstrap-server " + servers + ", found in ZooKeeper.");
-            return servers;
-        }
-        return null;
+        String servers = registeredIn(zooKeeper);
+        err.println("Note: --zookeeper is gone; using --bootstrap-server " + servers + ", found in ZooKeeper.");
+        return servers;
     }
 
     /**

@@ -33,7 +33,7 @@ public final class ConnectionAdvice {
                         + "does not speak Kafka's protocol.";
             case CLOSED -> server + " closed the connection without an answer: " + closedBy(server);
             case NOT_KAFKA -> server + " answers, but not in Kafka's protocol: another service listens on that port.";
-            case UNKNOWN_HOST -> "The host name of " + server + " cannot be resolved: check its spelling.";
+            case UNKNOWN_HOST -> "The host name of " + server + " cannot be resolved: " + Hints.ofUnknownHost(server);
         };
     }
 

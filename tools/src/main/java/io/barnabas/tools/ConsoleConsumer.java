@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.consumer.Consumer;
@@ -14,7 +15,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,8 +26,24 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-console-consumer.sh}: shows the records of a topic on standard output. */
+@Command(
+        name = "kafka-console-consumer.sh",
+        description = "Prints the records of a topic on standard output, one per line.",
+        footer = {
+            "# Print the oldest record. Without --max-messages, print all and wait for more",
+            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning"
+                    + " --max-messages 1",
+            "# Print the first three records of one partition, with their keys",
+            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 0"
+                    + " --offset earliest --property print.key=true --max-messages 3",
+            "# Print an Avro record as JSON",
+            "kafka-avro-console-consumer.sh --bootstrap-server localhost:9092 --topic users"
+                    + " --from-beginning --max-messages 1"
+        })
 public final class ConsoleConsumer extends Tool {
     private static final String LOGGER = "org.apache.kafka.tools.consumer.ConsoleConsumer";
     private static final String TIMEOUT = "org.apache.kafka.common.errors.TimeoutException";
@@ -36,8 +52,9 @@ public final class ConsoleConsumer extends Tool {
     /** Caps an unlimited wait, so that its deadline does not overflow. */
     private static final long LONGEST_WAIT_MS = Integer.MAX_VALUE;
 
-    private final ConsoleConsumerOptions commandLine = new ConsoleConsumerOptions();
-    private final Options options = commandLine.given();
+    @Mixin
+    final ConsoleConsumerOptions options = new ConsoleConsumerOptions();
+
     private final ClientLogger log = new ClientLogger("");
     private final OutputStream records;
     private final CountDownLatch done = new CountDownLatch(1);
@@ -49,7 +66,7 @@ public final class ConsoleConsumer extends Tool {
      * @param records where records go, as bytes
      */
     ConsoleConsumer(OutputStream records, PrintStream out, PrintStream err) {
-        super("kafka-console-consumer", out, err);
+        super(Syntax.JOPT, out, err);
         this.records = new BufferedOutputStream(records, OUTPUT_BUFFER_BYTES);
     }
 
@@ -58,56 +75,36 @@ public final class ConsoleConsumer extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        MessageFormatter formatter;
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage("This tool helps to read data from Kafka topics and outputs it to standard output.");
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check(err);
-            formatter = formatter();
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (OptionException e) {
-            return e.isAboutGrammar() ? printUsage(e) : printUncaught(e);
-        } catch (ToolException e) {
-            err.println(e.getMessage());
+    public Integer call() throws IOException {
+        options.check();
+        Map<String, String> settings = options.consumerSettings(err);
+        return consume(settings, MessageFormatters.named(options.formatter, options.formatterSettings(), err));
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof ToolException) {
+            err.println(failure.getMessage());
             return FAILURE;
-        } catch (IOException e) {
-            return printUncaught(e);
         }
-        return consume(formatter);
+        return super.failed(failure);
     }
 
-    /** Prints the line that the JVM prints for an uncaught exception, because Apache's command does not catch these. */
-    private int printUncaught(Exception e) {
-        err.println("Exception in thread \"main\" " + kafkaText(e));
-        return FAILURE;
-    }
-
-    private MessageFormatter formatter() throws IOException {
-        try {
-            return MessageFormatters.named(options.value("formatter"), commandLine.formatterSettings(), err);
-        } catch (NoSuchFileException e) {
-            throw new UsageException(e.getMessage());
-        }
-    }
-
-    private int consume(MessageFormatter formatter) {
+    private int consume(Map<String, String> settings, MessageFormatter formatter) {
         Consumer<byte[], byte[]> consumer;
         try {
-            consumer = connect(commandLine.consumerSettings());
+            consumer = connect(settings);
         } catch (ConfigException | ToolException | PatternSyntaxException e) {
             log.error(LOGGER, "Unknown error when running consumer: ", ShownFailure.of(e));
+            hint(e);
             return FAILURE;
         }
         Thread onExit = new Thread(() -> stop(consumer), "consumer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
         try {
+            if (options.topic != null) {
+                MisspeltTopic.report(options.topic, settings, this::hint);
+            }
             return process(consumer, formatter);
         } catch (IOException e) {
             err.println("Unable to write to standard out, closing consumer.");
@@ -130,7 +127,7 @@ public final class ConsoleConsumer extends Tool {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (options.has("enable-systest-events")) {
+        if (options.systestEvents) {
             out.println("shutdown_complete");
             out.flush();
         }
@@ -167,10 +164,10 @@ public final class ConsoleConsumer extends Tool {
     }
 
     private Consumer<byte[], byte[]> connect(Map<String, String> settings) {
-        if (commandLine.topic() != null && commandLine.topic().isEmpty()) {
+        if (options.topic != null && options.topic.isEmpty()) {
             throw ToolException.illegal("Topic collection to subscribe to cannot contain null or empty topic");
         }
-        Pattern include = commandLine.include() == null ? null : Pattern.compile(commandLine.include());
+        Pattern include = options.pattern() == null ? null : Pattern.compile(options.pattern());
         Consumer<byte[], byte[]> consumer;
         try {
             consumer = new Consumer<>(settings, Deserializers.byteArray(), Deserializers.byteArray());
@@ -180,12 +177,12 @@ public final class ConsoleConsumer extends Tool {
             }
             throw ToolException.kafka("Failed to construct kafka consumer\n" + e.getMessage());
         }
-        if (options.has("partition")) {
-            begin(consumer, new TopicPartition(commandLine.topic(), commandLine.partition()), commandLine.offset());
+        if (options.partition != null) {
+            begin(consumer, new TopicPartition(options.topic, options.partition), options.startOffset());
         } else if (include != null) {
             consumer.subscribe(include);
         } else {
-            consumer.subscribe(List.of(commandLine.topic()));
+            consumer.subscribe(List.of(options.topic));
         }
         return consumer;
     }
@@ -202,10 +199,8 @@ public final class ConsoleConsumer extends Tool {
     }
 
     private int process(Consumer<byte[], byte[]> consumer, MessageFormatter formatter) throws IOException {
-        int maxMessages = commandLine.maxMessages();
-        long timeoutMs = commandLine.timeoutMs();
-        boolean skipOnError = options.has("skip-message-on-error");
-        while (messages < maxMessages || maxMessages == -1) {
+        long timeoutMs = options.timeoutMs < 0 ? Long.MAX_VALUE : options.timeoutMs;
+        while (messages < options.maxMessages || options.maxMessages == -1) {
             if (!received.hasNext()) {
                 records.flush();
                 try {
@@ -213,7 +208,7 @@ public final class ConsoleConsumer extends Tool {
                 } catch (WakeupException e) {
                     return SUCCESS;
                 } catch (BootstrapException e) {
-                    advise(e);
+                    hint(e);
                     return FAILURE;
                 } catch (RuntimeException e) {
                     log.error(LOGGER, "Error processing message, terminating consumer process: ", shown(e));
@@ -225,7 +220,7 @@ public final class ConsoleConsumer extends Tool {
             try {
                 formatter.write(received.next(), records);
             } catch (RuntimeException e) {
-                if (!skipOnError) {
+                if (!options.skipOnError) {
                     throw e;
                 }
                 log.error(LOGGER, "Error processing message, skipping this message: ", ShownFailure.of(e));

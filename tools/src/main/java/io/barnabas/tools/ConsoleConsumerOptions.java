@@ -1,16 +1,22 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.ConsumerConfig;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.StringJoiner;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The command line of {@code kafka-console-consumer.sh}, and the resulting consumer settings. */
 final class ConsoleConsumerOptions {
@@ -20,151 +26,213 @@ final class ConsoleConsumerOptions {
     /** New partitions must appear quickly. Kafka's default of five minutes is too long for interactive use. */
     private static final String METADATA_MAX_AGE_MS = "5000";
 
-    private final Options options = model();
-    private Map<String, String> consumerSettings;
+    @Heading("What to read (choose one)")
+    @Option(names = "--topic", paramLabel = "NAME", description = "The topic to read.")
+    String topic;
 
-    static Options model() {
-        return new Options("kafka-console-consumer")
-                .flags("from-beginning", "skip-message-on-error", "enable-systest-events", "help", "version")
-                .arguments(
-                        "bootstrap-server", Bootstrap.BROKER_LIST, Bootstrap.ZOOKEEPER, "topic", "include", "whitelist")
-                .arguments("partition", "offset", "max-messages", "timeout-ms", "isolation-level", "group")
-                .arguments("formatter", "formatter-config", "property", "key-deserializer", "value-deserializer")
-                .arguments("consumer-property", "consumer.config");
-    }
+    @Option(
+            names = "--include",
+            paramLabel = "REGEX",
+            description = "Read all topics whose whole name matches, also new ones.")
+    String include;
 
-    Options given() {
-        return options;
+    @Mixin
+    final Bootstrap bootstrap = new Bootstrap();
+
+    @Option(names = "--consumer.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String consumerConfig;
+
+    @Option(
+            names = "--consumer-property",
+            paramLabel = "KEY=VALUE",
+            description = "A consumer setting. It overrides the file. Repeatable.")
+    List<String> consumerProperties = new ArrayList<>();
+
+    @Heading("Where to start and stop")
+    @Option(
+            names = "--from-beginning",
+            description = "Start with the oldest records, unless the group has committed offsets. Default: only new"
+                    + " records.")
+    boolean fromBeginning;
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Share the partitions with this group's members, and commit the progress. Default: a random"
+                    + " group that commits nothing.")
+    String group;
+
+    @Option(
+            names = "--partition",
+            paramLabel = "N",
+            description = "Read only this partition of --topic, without a group.")
+    Integer partition;
+
+    @Option(
+            names = "--offset",
+            paramLabel = "OFFSET",
+            description = "Where to start in --partition: a number, earliest or latest. Default: latest.")
+    String offset;
+
+    @Option(
+            names = "--max-messages",
+            paramLabel = "N",
+            description = "Stop after this number of records. Default: no limit.")
+    int maxMessages = -1;
+
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "MS",
+            description = "Stop after this time without a record. Default: wait until Ctrl-C.")
+    long timeoutMs = -1;
+
+    @Option(
+            names = "--isolation-level",
+            paramLabel = "LEVEL",
+            description = "read_committed hides open and aborted transactions. Default: read_uncommitted.")
+    String isolationLevel;
+
+    @Heading("Format of the output")
+    @Option(
+            names = "--property",
+            paramLabel = "KEY=VALUE",
+            description = {
+                "How to print a record. Repeatable.",
+                "print.key, print.partition, print.offset, print.timestamp, print.headers: true adds that" + " field.",
+                "print.value=false: leave out the value.",
+                "key.separator (tab), line.separator (newline), headers.separator (comma): the text between"
+                        + " fields, records and headers.",
+                "null.literal=TEXT: what to print for null.",
+                "For Avro: schema.registry.url (http://localhost:8081) and print.schema.ids=true."
+            })
+    List<String> properties = new ArrayList<>();
+
+    @Option(
+            names = "--formatter-config",
+            paramLabel = "FILE",
+            description = "A properties file with the settings of --property, which overrides it.")
+    String formatterConfig;
+
+    @Option(
+            names = "--key-deserializer",
+            paramLabel = "CLASS",
+            description = "Decode keys with one of Kafka's deserializers, such as"
+                    + " org.apache.kafka.common.serialization.LongDeserializer. Default: print the bytes.")
+    String keyDeserializer;
+
+    @Option(names = "--value-deserializer", paramLabel = "CLASS", description = "The same for values.")
+    String valueDeserializer;
+
+    @Option(
+            names = "--formatter",
+            paramLabel = "CLASS",
+            preprocessor = AvroScriptName.class,
+            description = {
+                "Your own classes cannot be loaded. Default: text.",
+                "io.confluent.kafka.formatter.AvroMessageFormatter prints records with a schema as JSON;"
+                        + " kafka-avro-console-consumer.sh sets it.",
+                "The package org.apache.kafka.tools.consumer has OffsetsMessageFormatter,"
+                        + " GroupMetadataMessageFormatter and TransactionLogMessageFormatter for the internal topics,"
+                        + " LoggingMessageFormatter and NoOpMessageFormatter."
+            })
+    String formatter;
+
+    @Option(
+            names = "--skip-message-on-error",
+            description = "Log a record that cannot be formatted and go on. Default: stop.")
+    boolean skipOnError;
+
+    @Option(names = "--enable-systest-events", description = "Print shutdown_complete at the end, for test frameworks.")
+    boolean systestEvents;
+
+    @Heading("Deprecated")
+    @Option(names = "--whitelist", paramLabel = "REGEX", description = "The old name of --include, which overrides it.")
+    String whitelist;
+
+    /** @throws UsageException if the options do not go together */
+    void check() {
+        if ((topic == null) == (pattern() == null)) {
+            throw new UsageException(
+                    "Exactly one of --include/--topic is required.",
+                    whitelist == null ? null : "--whitelist is the old name of --include.");
+        }
+        if (partition == null && offset != null) {
+            throw new UsageException("The partition is required when offset is specified.");
+        }
+        if (partition != null && topic == null) {
+            throw new UsageException("The topic is required when partition is specified.");
+        }
+        if (fromBeginning && offset != null) {
+            throw new UsageException("Options from-beginning and offset cannot be specified together.");
+        }
+        bootstrap.require();
+        startOffset();
     }
 
     /**
-     * @throws UsageException when the options do not go together
-     * @throws IOException when a file of settings cannot be read
+     * The settings of the consumer. Options override the file, and both override this tool's defaults.
+     *
+     * @throws UsageException if the settings contradict the options
      */
-    void check(PrintStream err) throws IOException {
-        checkWhatToRead();
-        if (!Bootstrap.isGiven(options)) {
-            throw new UsageException("Missing required argument \"[bootstrap-server]\"");
+    Map<String, String> consumerSettings(PrintStream err) throws IOException {
+        Map<String, String> settings = consumerConfig == null ? new HashMap<>() : Tool.propertiesFrom(consumerConfig);
+        Map<String, String> extra = KeyValues.parse(consumerProperties);
+        String groupId = groupId(settings, extra);
+        settings.putAll(extra);
+        String reset = settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, fromBeginning ? "earliest" : "latest");
+        if (fromBeginning && reset != null && !reset.equals("earliest")) {
+            throw new UsageException("Can't simultaneously specify --from-beginning and 'auto.offset.reset=" + reset
+                    + "', please remove one option");
         }
-        Map<String, String> fromFile = options.has("consumer.config")
-                ? Tool.propertiesFrom(options.value("consumer.config"))
-                : new HashMap<>();
-        Map<String, String> extra = KeyValues.parse(options.values("consumer-property"));
-        String group = checkGroup(fromFile, extra);
-        fromFile.putAll(extra);
-        consumerSettings = consumerSettings(fromFile, group, err);
-        offset();
-        timeoutMs();
-    }
-
-    private void checkWhatToRead() {
-        if ((topic() == null) == (include() == null)) {
-            throw new UsageException("Exactly one of --include/--topic is required. "
-                    + (options.has("whitelist")
-                            ? "--whitelist is DEPRECATED use --include instead; ignored if --include specified."
-                            : ""));
-        }
-        if (options.has("partition")) {
-            partition();
-            if (!options.has("topic")) {
-                throw new UsageException("The topic is required when partition is specified.");
-            }
-            if (options.has("from-beginning") && options.has("offset")) {
-                throw new UsageException("Options from-beginning and offset cannot be specified together.");
-            }
-        } else if (options.has("offset")) {
-            throw new UsageException("The partition is required when offset is specified.");
-        }
-    }
-
-    /** The group to read in, or null when none is given. */
-    private String checkGroup(Map<String, String> fromFile, Map<String, String> extra) {
-        Set<String> groups = new HashSet<>();
-        if (options.has("group")) {
-            groups.add(options.value("group"));
-        }
-        if (fromFile.containsKey(ConsumerConfig.GROUP_ID)) {
-            groups.add(fromFile.get(ConsumerConfig.GROUP_ID));
-        }
-        if (extra.containsKey(ConsumerConfig.GROUP_ID)) {
-            groups.add(extra.get(ConsumerConfig.GROUP_ID));
-        }
-        if (groups.size() > 1) {
-            StringJoiner names = new StringJoiner(", ");
-            groups.forEach(group -> names.add("'" + group + "'"));
-            throw new UsageException(
-                    "The group ids provided in different places (directly using '--group', via '--consumer-property',"
-                            + " or via '--consumer.config') do not match. Detected group ids: " + names);
-        }
-        if (options.has("partition") && !groups.isEmpty()) {
-            throw new UsageException("Options group and partition cannot be specified together.");
-        }
-        return groups.isEmpty() ? null : groups.iterator().next();
-    }
-
-    private Map<String, String> consumerSettings(Map<String, String> settings, String group, PrintStream err) {
-        setOffsetReset(settings);
-        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, Bootstrap.servers(options, err));
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrap.servers(err));
         settings.putIfAbsent(ClientConfigs.CLIENT_ID, "console-consumer");
         settings.putIfAbsent(ClientConfigs.METADATA_MAX_AGE_MS, METADATA_MAX_AGE_MS);
-        if (options.has("isolation-level") || !settings.containsKey(ConsumerConfig.ISOLATION_LEVEL)) {
-            settings.put(ConsumerConfig.ISOLATION_LEVEL, options.value("isolation-level", "read_uncommitted"));
+        if (isolationLevel != null) {
+            settings.put(ConsumerConfig.ISOLATION_LEVEL, isolationLevel);
         }
-        if (group == null) {
+        if (groupId == null) {
             // A group with a random name is never used again.
-            String generated = "console-consumer-" + ThreadLocalRandom.current().nextInt(100_000);
-            settings.put(ConsumerConfig.GROUP_ID, generated);
+            groupId = "console-consumer-" + ThreadLocalRandom.current().nextInt(100_000);
             settings.putIfAbsent(ConsumerConfig.ENABLE_AUTO_COMMIT, "false");
-        } else {
-            settings.put(ConsumerConfig.GROUP_ID, group);
         }
+        settings.put(ConsumerConfig.GROUP_ID, groupId);
         Tool.suitCommand(settings);
         return settings;
     }
 
-    private void setOffsetReset(Map<String, String> settings) {
-        String reset = settings.get(ConsumerConfig.AUTO_OFFSET_RESET);
-        if (reset == null) {
-            settings.put(ConsumerConfig.AUTO_OFFSET_RESET, options.has("from-beginning") ? "earliest" : "latest");
-        } else if (options.has("from-beginning") && !reset.equals("earliest")) {
-            throw ToolException.illegal("Can't simultaneously specify --from-beginning and 'auto.offset.reset=" + reset
-                    + "', please remove one option");
+    /** The group to read in, or null when none is given. */
+    private String groupId(Map<String, String> fromFile, Map<String, String> extra) {
+        List<String> groups = Stream.of(
+                        group, extra.get(ConsumerConfig.GROUP_ID), fromFile.get(ConsumerConfig.GROUP_ID))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        if (groups.size() > 1) {
+            throw new UsageException(
+                    "The group ids do not match: '" + String.join("', '", groups) + "'",
+                    "name the group in only one of --group, --consumer-property and --consumer.config.");
         }
-    }
-
-    Map<String, String> consumerSettings() {
-        return consumerSettings;
-    }
-
-    /** The topic to read; null if there is a pattern. */
-    String topic() {
-        return options.value("topic");
+        if (partition != null && !groups.isEmpty()) {
+            throw new UsageException("Options group and partition cannot be specified together.");
+        }
+        return groups.isEmpty() ? null : groups.get(0);
     }
 
     /** The pattern of topics to read, or null. */
-    String include() {
-        return options.has("include") ? options.value("include") : options.value("whitelist");
+    String pattern() {
+        return include == null ? whitelist : include;
     }
 
-    /** The one partition to read, or -1. */
-    int partition() {
-        return options.intValue("partition", -1);
-    }
-
-    /** Where to begin in that partition. */
-    long offset() {
-        String offset = options.value("offset");
+    /** Where to begin in the partition. */
+    long startOffset() {
         if (offset == null) {
-            return options.has("from-beginning") ? EARLIEST : LATEST;
+            return fromBeginning ? EARLIEST : LATEST;
         }
-        switch (offset.toLowerCase(Locale.ROOT)) {
-            case "earliest":
-                return EARLIEST;
-            case "latest":
-                return LATEST;
-            default:
-                return number(offset);
-        }
+        return switch (offset.toLowerCase(Locale.ROOT)) {
+            case "earliest" -> EARLIEST;
+            case "latest" -> LATEST;
+            default -> number(offset);
+        };
     }
 
     private static long number(String offset) {
@@ -176,32 +244,25 @@ final class ConsoleConsumerOptions {
         } catch (NumberFormatException e) {
             // Reported below, like a negative number.
         }
-        throw new UsageException("The provided offset value '" + offset
-                + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.");
-    }
-
-    /** After how many messages to end; -1 for never. */
-    int maxMessages() {
-        return options.intValue("max-messages", -1);
-    }
-
-    /** After how long without a message to end; very long for never. */
-    long timeoutMs() {
-        long timeout = options.longValue("timeout-ms", -1);
-        return timeout >= 0 ? timeout : Long.MAX_VALUE;
+        throw new UsageException(
+                "The provided offset value '" + offset + "' is incorrect.",
+                "write earliest, latest or a number from 0 up.");
     }
 
     /** The settings of the formatter. */
     Map<String, String> formatterSettings() throws IOException {
-        Map<String, String> settings = options.has("formatter-config")
-                ? Tool.propertiesFrom(options.value("formatter-config"))
-                : new HashMap<>();
-        settings.putAll(KeyValues.parse(options.values("property")));
-        if (options.has("key-deserializer")) {
-            settings.put("key.deserializer", options.value("key-deserializer"));
+        Map<String, String> settings;
+        try {
+            settings = formatterConfig == null ? new HashMap<>() : Tool.propertiesFrom(formatterConfig);
+        } catch (NoSuchFileException e) {
+            throw new UsageException("--formatter-config names no file: " + formatterConfig);
         }
-        if (options.has("value-deserializer")) {
-            settings.put("value.deserializer", options.value("value-deserializer"));
+        settings.putAll(KeyValues.parse(properties));
+        if (keyDeserializer != null) {
+            settings.put("key.deserializer", keyDeserializer);
+        }
+        if (valueDeserializer != null) {
+            settings.put("value.deserializer", valueDeserializer);
         }
         return settings;
     }

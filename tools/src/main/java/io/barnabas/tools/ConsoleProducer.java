@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.producer.Producer;
@@ -15,13 +16,32 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-console-producer.sh}: writes each line of standard input to a topic. */
+@Command(
+        name = "kafka-console-producer.sh",
+        description = "Writes each line of standard input to a topic, as one record.",
+        modelTransformer = ConsoleProducerOptions.ShowBrokerList.class,
+        footer = {
+            "# Write one record. Without the pipe, type one per line and end with Ctrl-D",
+            "echo hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic greetings",
+            "# Write a record with a key",
+            "echo alice:hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic"
+                    + " greetings --property parse.key=true --property key.separator=:",
+            "# Write JSON as Avro, and register its schema",
+            "echo '{\"name\":\"alice\"}' | kafka-avro-console-producer.sh --bootstrap-server"
+                    + " localhost:9092 --topic users --property"
+                    + " value.schema='{\"type\":\"record\",\"name\":\"User\",\"fields\":[{\"name\":\"name\",\"type\":\"string\"}]}'"
+        })
 public final class ConsoleProducer extends Tool {
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.ErrorLoggingCallback";
     private static final long CLOSE_ON_EXIT_MS = 2000;
 
-    private final ConsoleProducerOptions commandLine = new ConsoleProducerOptions();
+    @Mixin
+    final ConsoleProducerOptions options = new ConsoleProducerOptions();
+
     private final InputStream in;
     private final boolean terminal;
     private volatile BootstrapException unreachable;
@@ -29,7 +49,7 @@ public final class ConsoleProducer extends Tool {
 
     /** @param terminal whether the input is a terminal */
     ConsoleProducer(InputStream in, boolean terminal, PrintStream out, PrintStream err) {
-        super("kafka-console-producer", out, err);
+        super(Syntax.JOPT, out, err);
         this.in = in;
         this.terminal = terminal;
     }
@@ -39,64 +59,16 @@ public final class ConsoleProducer extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        Options options = commandLine.given();
-        try {
-            options.parse(args);
-            if (options.has("help")) {
-                return printUsage("This tool helps to read data from standard input and publish it to Kafka.");
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check(err);
-        } catch (OptionException e) {
-            return e.isAboutGrammar() ? printUsage(e) : printError(e.getMessage());
-        } catch (ToolException e) {
-            return printError(e.getMessage());
-        } catch (UsageException e) {
-            return printUsage(e);
-        }
-        try {
-            return produce();
-        } catch (OptionException e) {
-            return printError(e.getMessage());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof BootstrapException failure) {
-                return unreachable(failure);
-            }
-            printError("java.util.concurrent.ExecutionException: " + kafkaText(e.getCause()));
-            hint(e.getCause());
-            return FAILURE;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        } catch (IOException | ToolException | ConfigException e) {
-            printError(kafkaText(e));
-            hint(e);
-            return FAILURE;
-        }
-    }
-
-    private int printError(String text) {
-        err.println(text);
-        return FAILURE;
-    }
-
-    private int unreachable(BootstrapException failure) {
-        advise(failure);
-        return FAILURE;
-    }
-
-    private int produce() throws IOException, ExecutionException, InterruptedException {
-        Map<String, String> readerSettings = commandLine.readerSettings();
-        Map<String, String> producerSettings = commandLine.producerSettings();
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
+        String servers = options.check(given(), err);
+        Map<String, String> readerSettings = options.readerSettings();
+        Map<String, String> producerSettings = options.producerSettings(servers);
         MessageReader lines = new LineMessageReader(
-                commandLine.topic(),
+                options.topic,
                 readerSettings,
                 new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)),
                 terminal ? out : null);
-        MessageReader reader = commandLine.usesAvro() ? new AvroMessageReader(lines, readerSettings) : lines;
+        MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings) : lines;
         Producer<byte[], byte[]> producer = connect(producerSettings);
         // Sends the typed records even after ctrl-C, if a broker is reachable.
         Thread onExit = new Thread(() -> producer.close(CLOSE_ON_EXIT_MS), "producer-shutdown-hook");
@@ -105,11 +77,22 @@ public final class ConsoleProducer extends Tool {
             producer.unreachable().thenAccept(this::endWhileSomebodyTypes);
         }
         try {
+            MisspeltTopic.report(options.topic, producerSettings, this::hint);
             sendAll(reader, producer);
         } finally {
             producer.close();
         }
-        return unreachable == null ? SUCCESS : unreachable(unreachable);
+        return unreachable == null ? SUCCESS : failed(unreachable);
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        Throwable cause = unwrap(failure);
+        if (!(cause instanceof BootstrapException)) {
+            err.println((cause == failure ? "" : ExecutionException.class.getName() + ": ") + kafkaText(cause));
+        }
+        hint(cause);
+        return FAILURE;
     }
 
     /** Exits the process, because the main thread is blocked in a read of the input that cannot be interrupted. */
@@ -117,7 +100,7 @@ public final class ConsoleProducer extends Tool {
         Thread ending = new Thread(
                 () -> {
                     err.println();
-                    advise((BootstrapException) failure);
+                    hint(failure);
                     err.flush();
                     Runtime.getRuntime().exit(FAILURE);
                 },
@@ -143,7 +126,7 @@ public final class ConsoleProducer extends Tool {
             if (record == null) {
                 return;
             }
-            if (commandLine.sync()) {
+            if (options.sync) {
                 producer.send(record).get();
             } else {
                 producer.send(record, (metadata, failure) -> onFailure(record, failure));
@@ -158,7 +141,7 @@ public final class ConsoleProducer extends Tool {
             String text = "Error when sending message to topic " + record.topic() + " with key: " + size(record.key())
                     + ", value: " + size(record.value()) + " with error:";
             new ClientLogger("").error(LOGGER, text, ShownFailure.of(failure));
-            hintOnce(Hints.of(failure));
+            hintOnce(Hints.of(failure, given().words()));
         }
     }
 

@@ -1,11 +1,21 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.producer.ProducerConfig;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 
 /** The command line of {@code kafka-console-producer.sh}, and the resulting producer settings. */
 final class ConsoleProducerOptions {
@@ -13,104 +23,204 @@ final class ConsoleProducerOptions {
     /** The name in documents and scripts for Confluent's tool. */
     private static final String AVRO_READER = "io.confluent.kafka.formatter.AvroMessageReader";
 
-    private final Options options = model();
-    private String servers;
+    @Heading("What to write")
+    @Option(names = "--topic", paramLabel = "NAME", description = "The topic to write to. Required.")
+    String topic;
 
-    static Options model() {
-        return new Options("kafka-console-producer")
-                .flags("sync", "help", "version")
-                .arguments("bootstrap-server", Bootstrap.BROKER_LIST, Bootstrap.ZOOKEEPER, "topic")
-                .arguments("batch-size", "max-block-ms", "max-memory-bytes", "max-partition-memory-bytes")
-                .arguments("message-send-max-retries", "metadata-expiry-ms", "request-required-acks")
-                .arguments("request-timeout-ms", "retry-backoff-ms", "socket-buffer-size", "timeout")
-                .arguments("line-reader", "property", "reader-config", "producer-property", "producer.config")
-                .optionalArgument("compression-codec", "gzip");
+    @Option(names = "--sync", description = "Wait for the answer to each record, and stop at the first one that fails.")
+    boolean sync;
+
+    @Mixin
+    final Bootstrap bootstrap = new Bootstrap();
+
+    @Option(names = "--producer.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String producerConfig;
+
+    @Option(
+            names = "--producer-property",
+            paramLabel = "KEY=VALUE",
+            description = "A producer setting. It overrides the file. Repeatable.")
+    List<String> producerProperties = new ArrayList<>();
+
+    @Heading("Format of the input")
+    @Option(
+            names = "--property",
+            paramLabel = "KEY=VALUE",
+            description = {
+                "How to read a line. Repeatable.",
+                "parse.key=true: a key comes before the value, and ends at key.separator (tab).",
+                "parse.headers=true: the line starts with headers such as a:1,b:2. They end at"
+                        + " headers.delimiter (tab). headers.separator and headers.key.separator replace the comma and"
+                        + " the colon.",
+                "null.marker=TEXT: this text stands for null.",
+                "ignore.error=true: send a line even if a separator is missing.",
+                "For Avro: value.schema=JSON, value.schema.file=FILE or value.schema.id=ID; the same for key;"
+                        + " and schema.registry.url (http://localhost:8081)."
+            })
+    List<String> properties = new ArrayList<>();
+
+    @Option(
+            names = "--reader-config",
+            paramLabel = "FILE",
+            description = "A properties file with the settings of --property, which overrides it.")
+    String readerConfig;
+
+    @Option(
+            names = "--line-reader",
+            paramLabel = "CLASS",
+            preprocessor = AvroScriptName.class,
+            description = "io.confluent.kafka.formatter.AvroMessageReader encodes JSON as Avro;"
+                    + " kafka-avro-console-producer.sh sets it. Your own classes cannot be loaded. Default: text.")
+    String lineReader = LINE_READER;
+
+    @Heading("Delivery (these override the producer settings)")
+    @Option(
+            names = "--request-required-acks",
+            paramLabel = "ACKS",
+            description = "Replicas that must have a record before it counts as written: 0, 1 or all (also -1)."
+                    + " Default: all.")
+    String acks;
+
+    @Option(
+            names = "--message-send-max-retries",
+            paramLabel = "N",
+            description = "Further attempts after a failed one. Default: 3.")
+    Integer retries;
+
+    @Option(
+            names = "--retry-backoff-ms",
+            paramLabel = "MS",
+            description = "The pause before the first retry. Default: 100.")
+    Long retryBackoffMs;
+
+    @Option(
+            names = "--request-timeout-ms",
+            paramLabel = "MS",
+            description = "The wait for the answer to a request. Default: 1500.")
+    Integer requestTimeoutMs;
+
+    @Option(
+            names = "--max-block-ms",
+            paramLabel = "MS",
+            description = "The wait for the topic's metadata, or for room in the buffer. Default: 60000.")
+    Long maxBlockMs;
+
+    @Option(
+            names = "--metadata-expiry-ms",
+            paramLabel = "MS",
+            description = "The age at which metadata is fetched again. Default: 300000.")
+    Long metadataMaxAgeMs;
+
+    @Heading("Batches (these override the producer settings)")
+    @Option(
+            names = "--compression-codec",
+            paramLabel = "CODEC",
+            arity = "0..1",
+            fallbackValue = "gzip",
+            description = "none, gzip, snappy, lz4 or zstd. Without a value: gzip. Default: none.")
+    String compression;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "MS",
+            description = "How long a batch that is not full waits for more records (linger.ms). Default: 1000.")
+    Long lingerMs;
+
+    @Option(names = "--batch-size", paramLabel = "BYTES", description = "The size of a full batch. Default: 16384.")
+    Integer batchBytes;
+
+    @Option(
+            names = "--max-memory-bytes",
+            paramLabel = "BYTES",
+            description = "The buffer for all records that are not sent yet. Default: 33554432.")
+    Long bufferBytes;
+
+    @Option(
+            names = "--socket-buffer-size",
+            paramLabel = "BYTES",
+            description = "The send buffer of a TCP connection. Default: 102400.")
+    Integer sendBufferBytes;
+
+    @Heading("Other names")
+    @Option(
+            names = "--max-partition-memory-bytes",
+            paramLabel = "BYTES",
+            description = "The same as --batch-size, and it overrides that.")
+    Integer partitionBytes;
+
+    /** Lists {@code --broker-list} in the help, as Apache's producer does. {@link Bootstrap} hides it. */
+    static final class ShowBrokerList implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            OptionSpec hidden = command.findOption("--broker-list");
+            command.remove(hidden);
+            return command.addOption(hidden.toBuilder()
+                    .hidden(false)
+                    .paramLabel("HOST:PORT")
+                    .description("The deprecated name of --bootstrap-server.")
+                    .build());
+        }
     }
 
-    Options given() {
-        return options;
-    }
-
-    /** @throws UsageException when a required option is missing or no server is found */
-    void check(PrintStream err) {
-        if (!Bootstrap.isGiven(options)) {
+    /**
+     * Checks the command line and returns the servers.
+     *
+     * @throws UsageException if a required option is missing, or a server has no port
+     */
+    String check(GivenOptions given, PrintStream err) {
+        if (given.among("bootstrap-server", "broker-list", "zookeeper").isEmpty()) {
             throw new UsageException("Missing required option(s) [bootstrap-server]");
         }
-        if (!options.has("topic")) {
-            throw new UsageException("Missing required argument \"[topic]\"");
-        }
-        servers = Bootstrap.servers(options, err);
+        given.require("topic");
+        String servers = bootstrap.servers(err);
         for (String server : servers.split(",")) {
             if (!server.matches(".+:\\d+")) {
-                throw new UsageException("Please provide valid host:port like host1:9091,host2:9092\n ");
+                throw new UsageException("Please provide valid host:port like host1:9091,host2:9092");
             }
         }
-    }
-
-    String topic() {
-        return options.value("topic");
-    }
-
-    boolean sync() {
-        return options.has("sync");
+        return servers;
     }
 
     /** Whether lines are JSON for Avro schemas. */
     boolean usesAvro() {
-        return AVRO_READER.equals(options.value("line-reader"));
+        return AVRO_READER.equals(lineReader);
     }
 
     /** The settings of the line reader. */
     Map<String, String> readerSettings() throws IOException {
-        String reader = options.value("line-reader", LINE_READER);
-        if (!usesAvro() && !reader.equals(LINE_READER) && !reader.equals("org.apache.kafka.tools.LineMessageReader")) {
-            throw new ToolException("java.lang.ClassNotFoundException", reader);
+        if (!usesAvro()
+                && !lineReader.equals(LINE_READER)
+                && !lineReader.equals("org.apache.kafka.tools.LineMessageReader")) {
+            throw new ToolException("java.lang.ClassNotFoundException", lineReader);
         }
-        Map<String, String> settings =
-                options.has("reader-config") ? Tool.propertiesFrom(options.value("reader-config")) : new HashMap<>();
-        settings.putAll(KeyValues.parse(options.values("property")));
+        Map<String, String> settings = readerConfig == null ? new HashMap<>() : Tool.propertiesFrom(readerConfig);
+        settings.putAll(KeyValues.parse(properties));
         return settings;
     }
 
     /** The settings of the producer. Options override the file, and both override this tool's defaults. */
-    Map<String, String> producerSettings() throws IOException {
-        Map<String, String> settings = options.has("producer.config")
-                ? Tool.propertiesFrom(options.value("producer.config"))
-                : new HashMap<>();
-        settings.putAll(KeyValues.parse(options.values("producer-property")));
+    Map<String, String> producerSettings(String servers) throws IOException {
+        Map<String, String> settings = producerConfig == null ? new HashMap<>() : Tool.propertiesFrom(producerConfig);
+        settings.putAll(KeyValues.parse(producerProperties));
         settings.put(ClientConfigs.BOOTSTRAP_SERVERS, servers);
         settings.putIfAbsent(ClientConfigs.CLIENT_ID, "console-producer");
-        merge(
-                settings,
-                ProducerConfig.COMPRESSION_TYPE,
-                "compression-codec",
-                options.value("compression-codec", "none"));
-        mergeLong(settings, ProducerConfig.LINGER_MS, "timeout", 1000);
-        merge(settings, ProducerConfig.ACKS, "request-required-acks", options.value("request-required-acks", "-1"));
-        mergeInt(settings, ClientConfigs.REQUEST_TIMEOUT_MS, "request-timeout-ms", 1500);
-        mergeInt(settings, ProducerConfig.RETRIES, "message-send-max-retries", 3);
-        mergeLong(settings, ClientConfigs.RETRY_BACKOFF_MS, "retry-backoff-ms", 100);
-        mergeInt(settings, ClientConfigs.SEND_BUFFER_BYTES, "socket-buffer-size", 102_400);
-        mergeLong(settings, ProducerConfig.BUFFER_MEMORY, "max-memory-bytes", 33_554_432);
-        mergeInt(settings, ProducerConfig.BATCH_SIZE, "batch-size", 16_384);
-        mergeInt(settings, ProducerConfig.BATCH_SIZE, "max-partition-memory-bytes", 16_384);
-        mergeLong(settings, ClientConfigs.METADATA_MAX_AGE_MS, "metadata-expiry-ms", 300_000);
-        mergeLong(settings, ProducerConfig.MAX_BLOCK_MS, "max-block-ms", 60_000);
+        merge(settings, ProducerConfig.COMPRESSION_TYPE, compression, "none");
+        merge(settings, ProducerConfig.LINGER_MS, lingerMs, "1000");
+        merge(settings, ProducerConfig.ACKS, acks, "-1");
+        merge(settings, ClientConfigs.REQUEST_TIMEOUT_MS, requestTimeoutMs, "1500");
+        merge(settings, ProducerConfig.RETRIES, retries, "3");
+        merge(settings, ClientConfigs.RETRY_BACKOFF_MS, retryBackoffMs, "100");
+        merge(settings, ClientConfigs.SEND_BUFFER_BYTES, sendBufferBytes, "102400");
+        merge(settings, ProducerConfig.BUFFER_MEMORY, bufferBytes, "33554432");
+        merge(settings, ProducerConfig.BATCH_SIZE, partitionBytes == null ? batchBytes : partitionBytes, "16384");
+        merge(settings, ClientConfigs.METADATA_MAX_AGE_MS, metadataMaxAgeMs, "300000");
+        merge(settings, ProducerConfig.MAX_BLOCK_MS, maxBlockMs, "60000");
         Tool.suitCommand(settings);
         return settings;
     }
 
-    private void mergeInt(Map<String, String> settings, String key, String option, int otherwise) {
-        merge(settings, key, option, Integer.toString(options.intValue(option, otherwise)));
-    }
-
-    private void mergeLong(Map<String, String> settings, String key, String option, long otherwise) {
-        merge(settings, key, option, Long.toString(options.longValue(option, otherwise)));
-    }
-
-    private void merge(Map<String, String> settings, String key, String option, String value) {
-        if (options.has(option) || !settings.containsKey(key)) {
-            settings.put(key, value);
-        }
+    /** @param option null if it is not on the command line */
+    private static void merge(Map<String, String> settings, String key, Object option, String otherwise) {
+        settings.put(key, option == null ? settings.getOrDefault(key, otherwise) : option.toString());
     }
 }

@@ -1,33 +1,33 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Spelling;
 import io.barnabas.clients.errors.SslAuthenticationException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.Collection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Suggests how to fix a failure. The hint is one line more than Apache's commands print. It goes to standard error, so
  * that the standard output stays the same for scripts.
  */
 public final class Hints {
-    /** Starts every line that Apache's commands would not print. */
-    public static final String PREFIX = "Hint: ";
-
-    /** The allowed difference grows with the length of the word, because all two-letter words are similar. */
-    private static final int LETTERS_PER_SLIP = 3;
-
-    private static final int MAX_SLIPS = 2;
-
     private Hints() {}
 
-    /** Returns the advice, or null if there is none. */
-    public static String of(Throwable failure) {
-        if (failure instanceof OptionException option) {
-            return option.hint();
+    /**
+     * Returns the advice, or null if there is none.
+     *
+     * @param commandLine the words that the user typed
+     */
+    public static String of(Throwable failure, List<String> commandLine) {
+        if (failure instanceof CommandFailure own && own.hint() != null) {
+            return own.hint();
         }
         String message = String.valueOf(failure.getMessage());
-        if (message.startsWith("--bootstrap-server must be") || message.contains("[bootstrap-server]")) {
-            return "name one of the brokers, for example --bootstrap-server localhost:9092.";
+        if (message.contains("No resolvable bootstrap urls")) {
+            return ofUnknownHost(String.join(" ", commandLine));
         }
         if (failure instanceof SslAuthenticationException refusal) {
             return SecurityHints.ofTls(refusal);
@@ -39,12 +39,24 @@ public final class Hints {
         if (message.startsWith("Could not find a 'KafkaClient' entry")) {
             return "set sasl.mechanism and sasl.jaas.config in the client's settings (--command-config).";
         }
-        if (message.contains("Invalid url in bootstrap.servers")) {
-            return "write host:port, for example --bootstrap-server localhost:9092.";
-        }
-        return message.contains("No resolvable bootstrap urls")
-                ? "check the spelling of the host in --bootstrap-server; 'getent hosts NAME' must print an address."
+        return message.contains("Invalid url in bootstrap.servers")
+                ? "write host:port, for example --bootstrap-server localhost:9092."
                 : null;
+    }
+
+    /**
+     * Returns the advice for a host name without an address.
+     *
+     * @param servers a text that contains it as {@code host:port}
+     */
+    public static String ofUnknownHost(String servers) {
+        Matcher server = Pattern.compile("([\\w.-]+)(:\\d+)").matcher(servers);
+        while (server.find()) {
+            if (Spelling.nearest(server.group(1), List.of("localhost")) != null) {
+                return "did you mean localhost" + server.group(2) + "?";
+            }
+        }
+        return "check the spelling of the host in --bootstrap-server; 'getent hosts NAME' must print an address.";
     }
 
     /** Returns the advice for a broker's error, or null if there is none. */
@@ -81,45 +93,7 @@ public final class Hints {
 
     /** Returns the advice for a topic that does not exist. */
     public static String ofMissingTopic(String topic, Collection<String> known) {
-        String meant = nearest(topic, known);
+        String meant = Spelling.nearest(topic, known);
         return meant == null ? of(Errors.UNKNOWN_TOPIC_OR_PARTITION) : "did you mean the topic '" + meant + "'?";
-    }
-
-    /**
-     * Returns the known word that the user probably meant.
-     *
-     * @return null when none is near
-     */
-    public static String nearest(String word, Collection<String> known) {
-        int allowed = Math.min(MAX_SLIPS, word.length() / LETTERS_PER_SLIP);
-        String nearest = null;
-        int least = allowed + 1;
-        for (String each : known) {
-            int slips = slips(word, each);
-            if (slips > 0 && slips < least) {
-                least = slips;
-                nearest = each;
-            }
-        }
-        return nearest;
-    }
-
-    /** The number of insertions, deletions, changes and adjacent swaps between two words (Damerau-Levenshtein distance). */
-    static int slips(String one, String other) {
-        int[][] least = new int[one.length() + 1][other.length() + 1];
-        for (int i = 0; i <= one.length(); i++) {
-            for (int j = 0; j <= other.length(); j++) {
-                least[i][j] = i == 0 || j == 0 ? i + j : slips(least, one, i, other, j);
-            }
-        }
-        return least[one.length()][other.length()];
-    }
-
-    private static int slips(int[][] least, String one, int i, String other, int j) {
-        boolean same = one.charAt(i - 1) == other.charAt(j - 1);
-        int fewest = Math.min(least[i - 1][j - 1] + (same ? 0 : 1), 1 + Math.min(least[i - 1][j], least[i][j - 1]));
-        boolean swapped =
-                i > 1 && j > 1 && one.charAt(i - 1) == other.charAt(j - 2) && one.charAt(i - 2) == other.charAt(j - 1);
-        return swapped ? Math.min(fewest, least[i - 2][j - 2] + 1) : fewest;
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.common.record.TimestampType;
 import java.io.PrintStream;
@@ -45,7 +46,7 @@ public final class MessageFormatters {
             case OLD_OFFSETS -> CoordinatorTextFormatter.offsets();
             case OLD_GROUPS -> CoordinatorTextFormatter.groups();
             case OLD_TRANSACTIONS -> CoordinatorTextFormatter.transactions();
-            default -> throw new UsageException(name);
+            default -> throw new UsageException("There is no formatter " + name, "--help lists the formatters.");
         };
     }
 

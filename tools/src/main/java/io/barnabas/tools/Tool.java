@@ -1,5 +1,7 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.LateNettyLogging;
@@ -10,10 +12,8 @@ import io.barnabas.common.AppInfo;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,80 +21,46 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 
-/** The base of every command: its streams, its usage text and its exit codes. */
-public abstract class Tool {
-    public static final int SUCCESS = 0;
-    public static final int FAILURE = 1;
-
+/** The base of commands that talk to a cluster or read its files. It reports failures in the forms of Apache Kafka's commands. */
+public abstract class Tool extends BaseCommand {
     private static final String BOOTSTRAP_TIMEOUT_MS = "3000";
 
-    public final PrintStream out;
-    public final PrintStream err;
-    private final String usageName;
-
-    /**
-     * @param usageName the command's name in {@code bin/}, without its ending
-     */
-    public Tool(String usageName, PrintStream out, PrintStream err) {
-        this.usageName = usageName;
-        this.out = out;
-        this.err = err;
+    protected Tool(Syntax syntax, PrintStream out, PrintStream err) {
+        super(syntax, out, err);
     }
 
-    /** Does the work and returns the exit status. */
-    public abstract int run(String[] args);
-
-    /** Runs the tool from {@code main}, flushes its output and exits with its status. */
-    public static void exit(Tool tool, String[] args) {
-        int status = tool.run(args);
-        tool.out.flush();
-        tool.err.flush();
-        System.exit(status);
+    @Override
+    protected String version() {
+        return AppInfo.KAFKA_VERSION;
     }
 
-    /** Prints the error or the tool's description, and then the usage text. */
-    public final int printUsage(String message) {
-        err.println(message);
-        err.print(usage());
+    /** Prints the line that the JVM prints for an uncaught exception, because many of Apache's commands end this way. */
+    @Override
+    protected int failed(Exception failure) {
+        Throwable cause = unwrap(failure);
+        if (cause instanceof BootstrapException unreachable) {
+            err.println(unreachable.getMessage());
+        } else {
+            String wrapper = cause == failure ? "" : ExecutionException.class.getName() + ": ";
+            err.println("Exception in thread \"main\" " + wrapper + kafkaText(cause));
+        }
+        hint(cause);
         return FAILURE;
     }
 
-    /** Prints the error in the command line, then the usage text, then a hint. The hint comes last so that it stays visible. */
-    public final int printUsage(RuntimeException mistake) {
-        printUsage(mistake.getMessage());
-        hint(mistake);
-        return FAILURE;
+    /** Returns the cause of an {@link ExecutionException}, and any other failure as it is. */
+    public static Throwable unwrap(Throwable failure) {
+        return failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     /** Prints advice for a failure if there is any. */
     public final void hint(Throwable failure) {
-        hint(Hints.of(failure));
-    }
-
-    /** Prints the advice unless it is null. */
-    public final void hint(String cure) {
-        if (cure != null) {
-            err.println(Hints.PREFIX + cure);
-        }
-    }
-
-    public final int printVersion() {
-        out.println(AppInfo.KAFKA_VERSION);
-        return SUCCESS;
-    }
-
-    /** The usage text, as the command prints it. */
-    public final String usage() {
-        return usage(usageName);
-    }
-
-    /** A usage text by its name, for commands that have several. */
-    protected static String usage(String name) {
-        try (InputStream text = Tool.class.getResourceAsStream(name + ".usage")) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The usage text of " + name + " is not readable", e);
+        if (failure instanceof BootstrapException unreachable) {
+            ConnectionAdvice.of(unreachable).forEach(err::println);
+        } else {
+            hint(Hints.of(failure, given().words()));
         }
     }
 
@@ -139,9 +105,6 @@ public abstract class Tool {
         if (failure instanceof ToolException tool) {
             return tool.kafkaClass();
         }
-        if (failure instanceof OptionException option) {
-            return option.kafkaClass();
-        }
         if (failure instanceof SerializationException) {
             return "org.apache.kafka.common.errors.SerializationException";
         }
@@ -152,10 +115,5 @@ public abstract class Tool {
             return "org.apache.kafka.common.config.ConfigException";
         }
         return failure.getClass().getName();
-    }
-
-    /** Prints why no broker could be reached, and what to check. */
-    public final void advise(BootstrapException failure) {
-        ConnectionAdvice.of(failure).forEach(err::println);
     }
 }

@@ -1,14 +1,19 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CreateTopicsOptions;
+import io.barnabas.clients.admin.ListOffsetsOptions;
 import io.barnabas.clients.admin.NewPartitions;
 import io.barnabas.clients.admin.NewTopic;
+import io.barnabas.clients.admin.OffsetInfo;
+import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicListing;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
@@ -19,26 +24,46 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-topics.sh}: creates, lists, describes, grows and deletes topics. */
+@Command(
+        name = "kafka-topics.sh",
+        description = "Creates, lists, describes, grows and deletes topics.",
+        footer = {
+            "# Create a topic with three partitions",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic payments --partitions 3",
+            "# Show the leader and the in-sync replicas of each partition",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic payments",
+            "# Grow the topic to six partitions",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic payments --partitions 6"
+        })
 public final class TopicCommand extends Tool {
     private static final String LOGGER = "org.apache.kafka.tools.TopicCommand";
 
     private static final int UUID_BYTES = 16;
 
-    private final TopicCommandOptions commandLine = new TopicCommandOptions();
-    private final Options options = commandLine.given();
+    /** The warning about keys must not delay the command for long. */
+    private static final int OFFSETS_TIMEOUT_MS = 3000;
+
+    @Mixin
+    final TopicCommandOptions options = new TopicCommandOptions();
+
     private Set<String> known = Set.of();
     private String missing;
 
     TopicCommand(PrintStream out, PrintStream err) {
-        super("kafka-topics", out, err);
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -46,81 +71,58 @@ public final class TopicCommand extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        Admin admin;
-        try {
-            commandLine.parse(args);
-            if (args.length == 0) {
-                return printUsage("Create, delete, describe, or change a topic.");
-            }
-            if (options.has("help")) {
-                return printUsage("This tool helps to create, delete, describe, or change a topic.");
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check();
-            admin = connect();
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (ConfigException e) {
-            // Apache prints the first of these two lines for errors about the servers, and not for other settings.
-            if (!e.getMessage().startsWith("Invalid value ")) {
-                err.println("Failed to create new KafkaAdminClient");
-            }
-            err.println(e.getMessage());
-            hint(e);
-            return FAILURE;
-        } catch (OptionException | ToolException | IllegalArgumentException | IOException e) {
-            err.println(e.getMessage());
-            hint(e);
-            return FAILURE;
-        }
-        try (admin) {
+    public Integer call() throws IOException, InterruptedException {
+        options.check(given());
+        Map<String, String> settings =
+                options.commandConfig == null ? new HashMap<>() : propertiesFrom(options.commandConfig);
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, options.bootstrap.servers(err));
+        suitCommand(settings);
+        try (Admin admin = Admin.create(settings)) {
             return execute(admin);
         }
     }
 
-    private Admin connect() throws IOException {
-        Map<String, String> settings =
-                options.has("command-config") ? propertiesFrom(options.value("command-config")) : new HashMap<>();
-        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, Bootstrap.servers(options, err));
-        suitCommand(settings);
-        return Admin.create(settings);
+    /** Reports that the client could not be created. */
+    @Override
+    protected int failed(Exception failure) {
+        // Apache prints this line for errors about the servers, and not for other settings.
+        if (failure instanceof ConfigException && !failure.getMessage().startsWith("Invalid value ")) {
+            err.println("Failed to create new KafkaAdminClient");
+        }
+        err.println(failure.getMessage());
+        hint(failure);
+        return FAILURE;
     }
 
-    private int execute(Admin admin) {
+    private int execute(Admin admin) throws InterruptedException {
         try {
-            if (options.has("create")) {
+            if (options.create) {
                 create(admin);
-            } else if (options.has("alter")) {
+            } else if (options.alter) {
                 alter(admin);
-            } else if (options.has("list")) {
+            } else if (options.list) {
                 out.println(String.join("\n", topics(admin)));
-            } else if (options.has("describe")) {
+            } else if (options.describe) {
                 describe(admin);
             } else {
                 delete(admin);
             }
             return SUCCESS;
-        } catch (ExecutionException e) {
-            return failed(e.getCause() == null ? e : e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        } catch (RuntimeException e) {
-            return failed(e);
+        } catch (ExecutionException | RuntimeException e) {
+            return actionFailed(unwrap(e));
         }
     }
 
-    private int failed(Throwable failure) {
+    private int actionFailed(Throwable failure) {
         out.println("Error while executing topic command : " + failure.getMessage());
         out.flush();
-        if (failure instanceof BootstrapException unreachable) {
-            advise(unreachable);
-        } else {
+        if (!(failure instanceof BootstrapException)) {
             new ClientLogger("").error(LOGGER, logText(failure) + "\n");
-            hint(missing == null ? Hints.of(failure) : missing);
+        }
+        if (missing == null) {
+            hint(failure);
+        } else {
+            hint(missing);
         }
         return FAILURE;
     }
@@ -134,23 +136,22 @@ public final class TopicCommand extends Tool {
     }
 
     private void create(Admin admin) throws ExecutionException, InterruptedException {
-        String name = options.value("topic");
-        int partitions = options.intValue("partitions", -1);
-        int replicationFactor = options.intValue("replication-factor", -1);
-        NewTopic topic = options.has("replica-assignment")
-                ? new NewTopic(name, ReplicaAssignments.parse(options.value("replica-assignment")))
+        String name = options.topic;
+        int partitions = Objects.requireNonNullElse(options.partitions, -1);
+        int replicationFactor = Objects.requireNonNullElse(options.replicationFactor, -1);
+        NewTopic topic = options.replicaAssignment != null
+                ? new NewTopic(name, ReplicaAssignments.parse(options.replicaAssignment))
                 : new NewTopic(name, partitions, (short) replicationFactor);
         Map<String, String> configs = configs();
         if (name.indexOf('.') >= 0 || name.indexOf('_') >= 0) {
-            out.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore "
-                    + "('_') could collide."
-                    + " To avoid issues it is best to use either, but not both.");
+            out.println(
+                    "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide.");
         }
-        if (options.has("replication-factor") && (replicationFactor < 1 || replicationFactor > Short.MAX_VALUE)) {
+        if (options.replicationFactor != null && (replicationFactor < 1 || replicationFactor > Short.MAX_VALUE)) {
             throw ToolException.illegal(
                     "The replication factor must be between 1 and " + Short.MAX_VALUE + " inclusive");
         }
-        if (options.has("partitions") && partitions < 1) {
+        if (options.partitions != null && partitions < 1) {
             throw ToolException.illegal("The partitions must be greater than 0");
         }
         try {
@@ -159,7 +160,7 @@ public final class TopicCommand extends Tool {
                     .get();
             out.println("Created topic " + name + ".");
         } catch (ExecutionException e) {
-            if (Errors.forException(e) != Errors.TOPIC_ALREADY_EXISTS || !options.has("if-not-exists")) {
+            if (Errors.forException(e) != Errors.TOPIC_ALREADY_EXISTS || !options.ifNotExists) {
                 throw e;
             }
         }
@@ -167,7 +168,7 @@ public final class TopicCommand extends Tool {
 
     private Map<String, String> configs() {
         Map<String, String> configs = new LinkedHashMap<>();
-        for (String each : options.values("config")) {
+        for (String each : options.config) {
             int equals = each.indexOf('=');
             if (equals < 0 || each.substring(equals + 1).isBlank()) {
                 throw ToolException.illegal(
@@ -178,33 +179,65 @@ public final class TopicCommand extends Tool {
                     each.substring(0, equals).trim(), each.substring(equals + 1).trim());
         }
         if (configs.containsKey("message.format.version")) {
-            out.println("WARNING: The configuration message.format.version=" + configs.get("message.format.version")
-                    + " is specified. This configuration will be ignored if the version is newer than the "
-                    + "inter.broker.protocol.version"
-                    + " specified in the broker or if the inter.broker.protocol.version is 3.0 or newer."
-                    + " This configuration is deprecated and it will be removed in Apache Kafka 4.0.");
+            out.println("WARNING: message.format.version=" + configs.get("message.format.version")
+                    + " is deprecated. It has no effect once inter.broker.protocol.version is 3.0 or later.");
         }
         return configs;
     }
 
     private void alter(Admin admin) throws ExecutionException, InterruptedException {
         List<String> topics = existing(topics(admin));
-        int partitions = options.intValue("partitions", -1);
-        Map<Integer, List<Integer>> assignments = options.has("replica-assignment")
-                ? ReplicaAssignments.parse(options.value("replica-assignment"))
-                : null;
+        int partitions = options.partitions;
+        Map<Integer, List<Integer>> assignments =
+                options.replicaAssignment != null ? ReplicaAssignments.parse(options.replicaAssignment) : null;
         Map<String, NewPartitions> growth = new HashMap<>();
+        Map<String, Integer> sizes = new TreeMap<>();
         for (TopicDescription topic : TopicDescriber.all(admin.describeTopics(topics))) {
             int existing = topic.partitions().size();
+            sizes.put(topic.name(), existing);
             growth.put(
                     topic.name(),
                     assignments == null
                             ? NewPartitions.increaseTo(partitions)
                             : NewPartitions.increaseTo(partitions, from(existing, assignments)));
         }
-        for (CompletableFuture<Void> grown : admin.createPartitions(growth).values()) {
-            grown.get();
+        Set<String> withRecords = withRecords(admin, sizes);
+        Map<String, CompletableFuture<Void>> grown = admin.createPartitions(growth);
+        for (String topic : sizes.keySet()) {
+            grown.get(topic).get();
+            if (withRecords.contains(topic)) {
+                err.println("WARNING: Topic '" + topic + "' holds records. With " + partitions
+                        + " partitions instead of " + sizes.get(topic) + ", keys will map to other partitions,"
+                        + " so new records of a key can be read before its old ones.");
+            }
         }
+    }
+
+    /**
+     * Returns the topics that hold records. A partition whose leader does not answer counts as empty.
+     *
+     * @param sizes the number of partitions of each topic
+     */
+    private static Set<String> withRecords(Admin admin, Map<String, Integer> sizes) {
+        Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        sizes.forEach((topic, size) -> {
+            for (int partition = 0; partition < size; partition++) {
+                starts.put(new TopicPartition(topic, partition), OffsetSpec.EARLIEST);
+                ends.put(new TopicPartition(topic, partition), OffsetSpec.LATEST);
+            }
+        });
+        ListOffsetsOptions quickly = new ListOffsetsOptions(false, OFFSETS_TIMEOUT_MS);
+        Map<TopicPartition, CompletableFuture<OffsetInfo>> first = admin.listOffsets(starts, quickly);
+        Set<String> topics = new HashSet<>();
+        admin.listOffsets(ends, quickly).forEach((partition, last) -> {
+            if (last.thenCombine(first.get(partition), (end, start) -> end.offset() > start.offset())
+                    .exceptionally(unknown -> false)
+                    .join()) {
+                topics.add(partition.topic());
+            }
+        });
+        return topics;
     }
 
     private static List<List<Integer>> from(int first, Map<Integer, List<Integer>> assignments) {
@@ -218,21 +251,21 @@ public final class TopicCommand extends Tool {
     }
 
     private void describe(Admin admin) throws ExecutionException, InterruptedException {
-        Uuid id = options.has("topic-id") ? topicId(options.value("topic-id")) : Uuid.ZERO_UUID;
+        Uuid id = options.topicId != null ? topicId(options.topicId) : Uuid.ZERO_UUID;
         TopicDescriber describer = new TopicDescriber(admin, options, out);
         if (id.equals(Uuid.ZERO_UUID)) {
             List<String> topics = existing(topics(admin));
             describer.describe(TopicDescriber.all(admin.describeTopics(topics)));
             return;
         }
-        if (options.has("topic") && options.has("if-exists")) {
+        if (options.topic != null && options.ifExists) {
             out.println("Only topic id will be used when both --topic and --topic-id are specified and topicId is "
                     + "not Uuid.ZERO_UUID");
         }
         Collection<TopicListing> listings = admin.listTopics(true).get().values();
         if (listings.stream().anyMatch(listing -> listing.topicId().equals(id))) {
             describer.describe(TopicDescriber.all(admin.describeTopicsById(List.of(id))));
-        } else if (!options.has("if-exists")) {
+        } else if (!options.ifExists) {
             throw ToolException.illegal("TopicId '" + id + "' does not exist as expected");
         }
     }
@@ -259,9 +292,9 @@ public final class TopicCommand extends Tool {
 
     /** The topics that the user means, sorted. */
     private List<String> topics(Admin admin) throws ExecutionException, InterruptedException {
-        boolean excludeInternal = options.has("exclude-internal");
+        boolean excludeInternal = options.excludeInternal;
         CompletableFuture<Map<String, TopicListing>> listed = admin.listTopics(!excludeInternal);
-        String wanted = options.value("topic");
+        String wanted = options.topic;
         TopicFilter filter = wanted == null ? null : new TopicFilter(wanted);
         List<String> topics = new ArrayList<>();
         known = listed.get().keySet();
@@ -276,8 +309,8 @@ public final class TopicCommand extends Tool {
     }
 
     private List<String> existing(List<String> found) {
-        String wanted = options.value("topic");
-        if (found.isEmpty() && wanted != null && !wanted.isEmpty() && !options.has("if-exists")) {
+        String wanted = options.topic;
+        if (found.isEmpty() && wanted != null && !wanted.isEmpty() && !options.ifExists) {
             // The spelling is Apache's, and scripts look for this line.
             missing = Hints.ofMissingTopic(wanted, known);
             throw ToolException.illegal("Topic 'Optional[" + wanted + "]' does not exist as expected");

@@ -1,112 +1,159 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Defines and validates the options of {@code kafka-topics.sh}. */
+/** The options of {@code kafka-topics.sh}. */
 final class TopicCommandOptions {
-    private static final List<String> ACTIONS = List.of("create", "list", "alter", "describe", "delete");
-    private static final List<String> REPORTS = List.of(
-            "under-replicated-partitions",
-            "under-min-isr-partitions",
-            "at-min-isr-partitions",
-            "unavailable-partitions");
+    private static final String[] ACTIONS = {"create", "list", "alter", "describe", "delete"};
+    private static final String[] REPORTS = {
+        "under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"
+    };
 
-    private final Options options = model();
+    @Heading("Actions (choose one)")
+    @Option(names = "--list", description = "Print the names of the topics.")
+    boolean list;
 
-    static Options model() {
-        return new Options("kafka-topics")
-                .flags("list", "create", "delete", "alter", "describe", "help", "version")
-                .flags(REPORTS.toArray(String[]::new))
-                .flags("topics-with-overrides", "if-exists", "if-not-exists", "exclude-internal")
-                .arguments("bootstrap-server", "command-config", "topic", "topic-id", "config", "delete-config")
-                .arguments("partitions", "replication-factor", "replica-assignment")
-                .arguments("partition-size-limit-per-response")
-                .arguments(Bootstrap.BROKER_LIST, Bootstrap.ZOOKEEPER);
-    }
+    @Option(names = "--describe", description = "Print each topic's settings, leaders, replicas and in-sync replicas.")
+    boolean describe;
 
-    void parse(String[] args) {
-        options.parse(args);
-    }
+    @Option(names = "--create", description = "Create the topic.")
+    boolean create;
 
-    Options given() {
-        return options;
-    }
+    @Option(names = "--alter", description = "Add partitions. To change settings, use kafka-configs.sh.")
+    boolean alter;
 
-    /**
-     * @throws UsageException when the options do not go together
-     * @throws IllegalArgumentException when no server is given
-     */
-    void check() {
-        if (ACTIONS.stream().filter(options::has).count() != 1) {
+    @Option(names = "--delete", description = "Delete the topics with all their records.")
+    boolean delete;
+
+    @Mixin
+    final Bootstrap bootstrap = new Bootstrap();
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Heading("Which topics")
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description =
+                    "A name for --create, otherwise a regular expression. Default for --list and --describe: all.")
+    String topic;
+
+    @Option(names = "--topic-id", paramLabel = "ID", description = "Describe the topic that has this id.")
+    String topicId;
+
+    @Option(names = "--exclude-internal", description = "Leave out internal topics such as __consumer_offsets.")
+    boolean excludeInternal;
+
+    @Option(names = "--if-exists", description = "Succeed even if no topic matches.")
+    boolean ifExists;
+
+    @Heading("For --create and --alter")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "The total number of partitions. It can only grow. Default: the broker's num.partitions.")
+    Integer partitions;
+
+    @Option(
+            names = "--replication-factor",
+            paramLabel = "N",
+            description =
+                    "Replicas of each partition of a new topic. Default: the broker's default.replication.factor.")
+    Integer replicationFactor;
+
+    @Option(
+            names = "--replica-assignment",
+            paramLabel = "BROKERS",
+            description =
+                    "Place the replicas by hand: 1:2,2:3 puts partition 0 on brokers 1 and 2, and partition 1 on 2 and 3.")
+    String replicaAssignment;
+
+    @Option(
+            names = "--config",
+            paramLabel = "KEY=VALUE",
+            description = "A setting of a new topic, such as retention.ms=86400000. Repeatable.")
+    List<String> config = new ArrayList<>();
+
+    @Option(names = "--if-not-exists", description = "Succeed without a change if the new topic exists already.")
+    boolean ifNotExists;
+
+    @Heading("Filters for --describe")
+    @Option(names = "--unavailable-partitions", description = "Partitions without a live leader.")
+    boolean unavailable;
+
+    @Option(names = "--under-replicated-partitions", description = "Partitions with a replica that is out of sync.")
+    boolean underReplicated;
+
+    @Option(names = "--under-min-isr-partitions", description = "Partitions that refuse writes with acks=all.")
+    boolean underMinIsr;
+
+    @Option(
+            names = "--at-min-isr-partitions",
+            description = "Partitions that will refuse such writes after one more failure.")
+    boolean atMinIsr;
+
+    @Option(names = "--topics-with-overrides", description = "Topics with settings of their own, without partitions.")
+    boolean withOverrides;
+
+    @Heading("For old scripts")
+    @Option(
+            names = "--delete-config",
+            paramLabel = "KEY",
+            description = "Refused. Use kafka-configs.sh --alter --delete-config.")
+    List<String> deleteConfig;
+
+    @Option(
+            names = "--partition-size-limit-per-response",
+            paramLabel = "N",
+            description = "No effect: a cluster with ZooKeeper describes all partitions in one response.")
+    Integer partitionsPerResponse;
+
+    /** @throws UsageException when the options do not go together */
+    void check(GivenOptions given) {
+        if (given.among(ACTIONS).size() != 1) {
             throw new UsageException(
                     "Command must include exactly one action: --list, --describe, --create, --alter or --delete");
         }
-        checkRequired();
-        checkCombinations();
-    }
-
-    private void checkRequired() {
-        if (!Bootstrap.isGiven(options)) {
-            throw new IllegalArgumentException("--bootstrap-server must be specified");
-        }
-        if (options.has("describe") && options.has("if-exists") && !options.has("topic") && !options.has("topic-id")) {
+        bootstrap.require();
+        if (describe && ifExists && topic == null && topicId == null) {
             throw new UsageException("--topic or --topic-id is required to describe a topic");
         }
-        if (!options.has("list") && !options.has("describe")) {
-            require("topic");
+        if (!list && !describe) {
+            given.require("topic");
         }
-        if (options.has("alter")) {
-            if (options.has("config")) {
+        if (alter) {
+            if (!config.isEmpty()) {
                 throw new UsageException(
-                        "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\""
-                                + " (the kafka-configs CLI supports altering topic configs with a "
-                                + "--bootstrap-server option)");
+                        "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\"",
+                        "kafka-configs.sh --alter --topic " + topic + " --add-config KEY=VALUE changes a setting.");
             }
-            require("partitions");
+            given.require("partitions");
         }
+        checkCombinations(given);
     }
 
-    private void require(String option) {
-        if (!options.has(option)) {
-            throw new UsageException("Missing required argument \"[" + option + "]\"");
-        }
-    }
-
-    private void checkCombinations() {
-        onlyWith("config", List.of(), "alter", "create");
-        onlyWith("delete-config", List.of("bootstrap-server"), "alter");
-        onlyWith("partitions", List.of(), "alter", "create");
-        onlyWith("replication-factor", List.of(), "create");
-        onlyWith("replica-assignment", List.of(), "alter", "create");
-        if (options.has("create")) {
-            notWith("replica-assignment", List.of("partitions", "replication-factor"));
+    private void checkCombinations(GivenOptions given) {
+        given.exclude("config", "list", "describe", "delete");
+        given.exclude("delete-config", "create", "list", "describe", "delete", "bootstrap-server");
+        given.exclude("partitions", "list", "describe", "delete");
+        given.exclude("replication-factor", "list", "alter", "describe", "delete");
+        given.exclude("replica-assignment", "list", "describe", "delete");
+        if (create) {
+            given.exclude("replica-assignment", "partitions", "replication-factor");
         }
         for (String report : REPORTS) {
-            onlyWith(report, List.of("topics-with-overrides"), "describe");
+            given.exclude(report, "create", "list", "alter", "delete", "topics-with-overrides");
         }
-        onlyWith("topics-with-overrides", REPORTS, "describe");
-        onlyWith("if-exists", List.of(), "alter", "delete", "describe");
-        onlyWith("if-not-exists", List.of(), "create");
-        onlyWith("exclude-internal", List.of(), "list", "describe");
-    }
-
-    /** Refuses the option unless it is used with one of these actions and with none of the options in {@code never}. */
-    private void onlyWith(String option, List<String> never, String... actions) {
-        List<String> refused = new ArrayList<>(ACTIONS);
-        refused.removeAll(List.of(actions));
-        notWith(option, refused);
-        notWith(option, never);
-    }
-
-    private void notWith(String option, List<String> refused) {
-        if (!options.has(option)) {
-            return;
-        }
-        for (String other : refused) {
-            if (options.has(other)) {
-                throw new UsageException("Option \"[" + option + "]\" can't be used with option \"[" + other + "]\"");
-            }
-        }
+        given.exclude("topics-with-overrides", "create", "list", "alter", "delete");
+        given.exclude("if-exists", "create", "list");
+        given.exclude("if-not-exists", "list", "alter", "describe", "delete");
+        given.exclude("exclude-internal", "create", "alter", "delete");
     }
 }

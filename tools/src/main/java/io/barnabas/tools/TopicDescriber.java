@@ -28,18 +28,15 @@ final class TopicDescriber {
     private static final String MIN_ISR = "min.insync.replicas";
 
     private final Admin admin;
-    private final Options options;
+    private final TopicCommandOptions options;
     private final PrintStream out;
     private final boolean reporting;
 
-    TopicDescriber(Admin admin, Options options, PrintStream out) {
+    TopicDescriber(Admin admin, TopicCommandOptions options, PrintStream out) {
         this.admin = admin;
         this.options = options;
         this.out = out;
-        this.reporting = options.has("unavailable-partitions")
-                || options.has("under-replicated-partitions")
-                || options.has("under-min-isr-partitions")
-                || options.has("at-min-isr-partitions");
+        this.reporting = options.unavailable || options.underReplicated || options.underMinIsr || options.atMinIsr;
     }
 
     /** Describes topics. As in Kafka, their order is unspecified. */
@@ -58,7 +55,7 @@ final class TopicDescriber {
         Map<ConfigResource, CompletableFuture<Config>> configs = admin.describeConfigs(resources);
         CompletableFuture<Map<TopicPartition, PartitionReassignment>> reassignments =
                 admin.listPartitionReassignments(partitions);
-        Set<Integer> liveBrokers = options.has("unavailable-partitions") ? liveBrokers() : Set.of();
+        Set<Integer> liveBrokers = options.unavailable ? liveBrokers() : Set.of();
         Map<TopicPartition, PartitionReassignment> moving = reassignmentsOrNone(reassignments);
         int i = 0;
         for (TopicDescription topic : topics) {
@@ -95,7 +92,7 @@ final class TopicDescriber {
         if (!reporting) {
             describeTopic(topic, config, moving);
         }
-        if (options.has("topics-with-overrides")) {
+        if (options.withOverrides) {
             return;
         }
         for (TopicPartitionInfo partition : topic.partitions()) {
@@ -114,7 +111,7 @@ final class TopicDescriber {
                 overrides.add(entry.name() + "=" + entry.value());
             }
         }
-        if (options.has("topics-with-overrides") && overrides.length() == 0) {
+        if (options.withOverrides && overrides.length() == 0) {
             return;
         }
         TopicPartitionInfo first = topic.partitions().get(0);
@@ -131,10 +128,10 @@ final class TopicDescriber {
         int isr = partition.isr().size();
         boolean hasLiveLeader = partition.leader() != null
                 && liveBrokers.contains(partition.leader().id());
-        return options.has("under-replicated-partitions") && replicationFactor(partition, reassignment) > isr
-                || options.has("unavailable-partitions") && !hasLiveLeader
-                || options.has("under-min-isr-partitions") && isr < minIsr(config)
-                || options.has("at-min-isr-partitions") && isr == minIsr(config);
+        return options.underReplicated && replicationFactor(partition, reassignment) > isr
+                || options.unavailable && !hasLiveLeader
+                || options.underMinIsr && isr < minIsr(config)
+                || options.atMinIsr && isr == minIsr(config);
     }
 
     private static int minIsr(Config config) {

@@ -18,13 +18,14 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class BootstrapTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     private String servers(String... args) {
-        Options options = new Options("t").arguments("bootstrap-server", "broker-list", "zookeeper");
-        return Bootstrap.servers(options.parse(args), new PrintStream(said, true, StandardCharsets.UTF_8));
+        return CommandLine.populateCommand(new Bootstrap(), args)
+                .servers(new PrintStream(said, true, StandardCharsets.UTF_8));
     }
 
     @Test

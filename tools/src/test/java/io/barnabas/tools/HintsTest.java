@@ -2,6 +2,7 @@ package io.barnabas.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.Errors;
@@ -10,23 +11,12 @@ import org.junit.jupiter.api.Test;
 
 class HintsTest {
     @Test
-    void shouldGuessWhatWasMeant() {
-        List<String> options = List.of("from-beginning", "topic", "offset", "list");
-        assertEquals("from-beginning", Hints.nearest("from-begining", options));
-        assertEquals("topic", Hints.nearest("topics", options));
-        assertEquals("list", Hints.nearest("lsit", options));
-        assertNull(Hints.nearest("zookeeper", options));
-        assertNull(Hints.nearest("lo", options), "a short word is near everything");
-        assertNull(Hints.nearest("topic", List.of("topic")), "what is there was not misspelt");
-    }
-
-    @Test
-    void shouldMeasureSlipsOfTheFinger() {
-        assertEquals(0, Hints.slips("localhost", "localhost"));
-        assertEquals(1, Hints.slips("localhot", "localhost"));
-        assertEquals(1, Hints.slips("locahlost", "localhost"), "swapped");
-        assertEquals(2, Hints.slips("lcalhst", "localhost"));
-        assertEquals(9, Hints.slips("", "localhost"));
+    void shouldSuggestLocalhostOnlyForNamesThatAreNearIt() {
+        ConfigException unresolved = new ConfigException("No resolvable bootstrap urls given in bootstrap.servers");
+        assertEquals(
+                "did you mean localhost:9093?", Hints.of(unresolved, List.of("--bootstrap-server=a:1,localhot:9093")));
+        assertTrue(Hints.of(unresolved, List.of("--bootstrap-server", "kafka:9092"))
+                .startsWith("check the spelling"));
     }
 
     @Test
@@ -40,11 +30,8 @@ class HintsTest {
     void shouldKnowTheUsualCures() {
         assertEquals(
                 "write host:port, for example --bootstrap-server localhost:9092.",
-                Hints.of(new ConfigException("Invalid url in bootstrap.servers: localhost")));
-        assertEquals(
-                "name one of the brokers, for example --bootstrap-server localhost:9092.",
-                Hints.of(new UsageException("Missing required argument \"[bootstrap-server]\"")));
-        assertNull(Hints.of(Errors.UNKNOWN_SERVER_ERROR.exception()));
-        assertNull(Hints.of(new IllegalStateException()));
+                Hints.of(new ConfigException("Invalid url in bootstrap.servers: localhost"), List.of()));
+        assertNull(Hints.of(Errors.UNKNOWN_SERVER_ERROR.exception(), List.of()));
+        assertNull(Hints.of(new IllegalStateException(), List.of()));
     }
 }

@@ -1,6 +1,8 @@
 package io.barnabas.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,20 +18,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Compares tools with Apache Kafka 3.9.1's commands on command lines that need no broker. The files {@code <tool>.transcript}
- * hold Apache's recorded output without stack frames. In them, {@code <usage>} stands for the usage text, which has its own file.
- * {@code <synopsis>} stands for the part of it above the first empty line.
+ * Compares tools with Apache Kafka 3.9.1's commands on command lines that need no broker. The files {@code <tool>.transcript} hold
+ * Apache's recorded output without stack frames. The exit code is always the same, and so is the output, with these exceptions:
+ *
+ * <ul>
+ *   <li>{@code <usage>} and {@code <synopsis>} stand for Apache's help. We print our own help if the user asks for it.
+ *   <li>A usage error is one line and an example. The line is part of Apache's output, or it follows the case after {@code --- ours}.
+ *   <li>{@code <explanation>} stands for a longer text that is in our own words.
+ * </ul>
  */
 public final class Transcripts {
     /** Matches hints, which Apache's commands do not print. */
-    private static final Pattern HINT = Pattern.compile("(?m)^" + Hints.PREFIX + ".*\n");
+    private static final Pattern HINT = Pattern.compile("(?m)^" + Tool.HINT + ".*\n");
 
+    private static final Pattern HELP = Pattern.compile("(^| )--?h");
     private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
     private Transcripts() {}
 
-    /** One command line with what it should print. */
-    public record Case(String tool, String command, String out, String err, int exit) {
+    /**
+     * One command line with what it should print.
+     *
+     * @param ours the line of our usage error, or null if it is Apache's
+     */
+    public record Case(String tool, String command, String out, String err, int exit, String ours) {
         @Override
         public String toString() {
             return tool + " " + command;
@@ -55,12 +67,17 @@ public final class Transcripts {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Pattern block = Pattern.compile(
-                "(?m)^\\$ " + tool + "(.*)\n--- stdout\n((?s:.*?))--- stderr\n((?s:.*?))--- exit (\\d+)$");
+        Pattern block = Pattern.compile("(?m)^\\$ " + tool
+                + "(.*)\n--- stdout\n((?s:.*?))--- stderr\n((?s:.*?))--- exit (\\d+)$(?:\n--- ours\n(.*))?");
         List<Case> cases = new ArrayList<>();
         for (Matcher each = block.matcher(text); each.find(); ) {
             cases.add(new Case(
-                    tool, each.group(1).trim(), each.group(2), each.group(3), Integer.parseInt(each.group(4))));
+                    tool,
+                    each.group(1).trim(),
+                    each.group(2),
+                    each.group(3),
+                    Integer.parseInt(each.group(4)),
+                    each.group(5)));
         }
         return cases.stream();
     }
@@ -77,20 +94,39 @@ public final class Transcripts {
         Tool tool = factory.tool(
                 new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
         int exit = tool.run(arguments(expected.command()));
-        assertEquals(withUsage(expected.out(), tool), normalized.apply(out.toString(StandardCharsets.UTF_8)));
-        assertEquals(
-                withUsage(expected.err(), tool),
-                HINT.matcher(normalized.apply(err.toString(StandardCharsets.UTF_8)))
-                        .replaceAll(""));
-        assertEquals(expected.exit(), exit);
+        String printed = normalized.apply(out.toString(StandardCharsets.UTF_8));
+        String errors = HINT.matcher(normalized.apply(err.toString(StandardCharsets.UTF_8)))
+                .replaceAll("");
+        if (HELP.matcher(expected.command()).find() && (expected.out() + expected.err()).equals("<usage>\n")) {
+            assertTrue(printed.contains("\nUsage: " + expected.tool()), printed + errors);
+            assertEquals("", errors);
+        } else if (errors.contains("\nExample: ")) {
+            assertEquals("", printed);
+            checkUsageError(expected, errors.lines().toList());
+        } else {
+            assertNull(expected.ours(), errors);
+            assertText(expected.out(), printed);
+            assertText(expected.err(), errors);
+        }
+        assertEquals(expected.exit(), exit, errors);
     }
 
-    private static String withUsage(String text, Tool tool) {
-        if (!text.contains("<usage>\n") && !text.contains("<synopsis>\n")) {
-            return text;
+    private static void checkUsageError(Case expected, List<String> lines) {
+        assertEquals(2, lines.size(), lines.toString());
+        assertTrue(lines.get(1).matches("Example: .*" + expected.tool() + "\\.sh.*"), lines.get(1));
+        if (expected.ours() != null) {
+            assertEquals(expected.ours(), lines.get(0));
+        } else {
+            // Some of Apache's commands wrap and justify their messages.
+            String apache = (expected.out() + expected.err()).replaceAll("\\s", "");
+            assertTrue(apache.contains(lines.get(0).replaceAll("\\s", "")), "Not Apache's line: " + lines.get(0));
         }
-        String usage = tool.usage();
-        return text.replace("<usage>\n", usage).replace("<synopsis>\n", usage.substring(0, usage.indexOf("\n\n") + 1));
+    }
+
+    private static void assertText(String expected, String actual) {
+        if (!actual.matches(Pattern.quote(expected).replace("<explanation>", "\\E(?s:.+)\\Q"))) {
+            assertEquals(expected, actual);
+        }
     }
 
     private static String[] arguments(String command) {

@@ -52,7 +52,7 @@ public final class BootstrapServers {
     }
 
     /** Reads {@code [scheme://]host:port}. An IPv6 address stands in brackets. */
-    static Node parse(String server, int id) {
+    public static Node parse(String server, int id) {
         int scheme = server.indexOf("://");
         String address = scheme < 0 ? server : server.substring(scheme + 3);
         int colon = address.lastIndexOf(':');

@@ -1,65 +1,79 @@
 package io.barnabas.sql;
 
+import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Syntax;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** The command {@code kafka-sql.sh}. */
-public final class SqlMain {
+@Command(
+        name = "kafka-sql.sh",
+        description = "Runs SQL on topics. Each topic is a table.",
+        footer = {
+            "# List the tables",
+            "kafka-sql.sh \"SHOW TABLES\"",
+            "# Print a topic. Without --until-now, wait for new records too",
+            "kafka-sql.sh --until-now \"SELECT * FROM orders\"",
+            "# Run the statements of a file",
+            "echo 'SELECT COUNT(*) AS total FROM orders;' > count.sql && kafka-sql.sh --until-now --file count.sql"
+        })
+public final class SqlMain extends BaseCommand {
     /** The script sets it to the lines and columns of the terminal, if the output is one. */
     private static final String SCREEN = "kafka.sql.screen";
 
-    private SqlMain() {}
+    @Mixin
+    final SqlOptions options = new SqlOptions();
 
-    public static void main(String[] args) {
-        SqlOptions options;
-        try {
-            options = new SqlOptions(args);
-            if (options.help) {
-                System.out.print(SqlOptions.USAGE);
-                return;
-            }
-            if (options.statements.isEmpty() && System.getProperty("kafka.sql.interactive") == null) {
-                options.statements.add(new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IllegalArgumentException | IOException e) {
-            System.err.println(SqlErrors.explain(e));
-            System.exit(1);
-            return;
-        }
-        System.exit(run(options));
+    SqlMain(PrintStream out, PrintStream err) {
+        super(Syntax.STANDARD, out, err);
     }
 
-    private static int run(SqlOptions options) {
+    public static void main(String[] args) {
         PrintStream out = new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)), false, StandardCharsets.UTF_8);
+        exit(new SqlMain(out, System.err), args);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        options.check();
+        List<String> texts = options.texts();
+        if (texts.isEmpty() && System.getProperty("kafka.sql.interactive") == null) {
+            texts.add(new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+        }
         try (SqlSession session = new SqlSession(options)) {
-            StatementRunner runner = new StatementRunner(session, options, screen(), out, System.err);
+            StatementRunner runner = new StatementRunner(session, options, screen(), out, err);
             // Ctrl-C and the time limit end the process. The results so far stay.
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "stop"));
-            if (options.statements.isEmpty()) {
+            if (texts.isEmpty()) {
                 return new Shell(runner).run();
             }
             if (options.timeLimitSeconds < Long.MAX_VALUE) {
                 CompletableFuture.delayedExecutor(options.timeLimitSeconds, TimeUnit.SECONDS)
-                        .execute(() -> System.exit(0));
+                        .execute(() -> System.exit(SUCCESS));
             }
-            for (String text : options.statements) {
+            for (String text : texts) {
                 for (String statement : Statements.split(text)) {
                     runner.run(statement);
                 }
             }
             runner.awaitInserts();
-            return 0;
-        } catch (Exception e) {
-            SqlErrors.print(e, System.err);
-            return 1;
+            return SUCCESS;
         }
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        SqlErrors.print(failure, err);
+        return FAILURE;
     }
 
     private static StatementRunner.Screen screen() {

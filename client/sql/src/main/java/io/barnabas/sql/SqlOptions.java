@@ -1,116 +1,139 @@
 package io.barnabas.sql;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command line of {@code kafka-sql.sh}. */
 final class SqlOptions {
-    static final String USAGE =
-            """
-            Runs SQL on topics: kafka-sql.sh [OPTIONS] [STATEMENTS]
+    @Heading("Connection")
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "Brokers to contact first, separated by commas. Default: localhost:9092.")
+    String bootstrapServer;
 
-              kafka-sql.sh "SELECT * FROM clicks"
-              kafka-sql.sh "INSERT INTO errors SELECT * FROM logs WHERE level = 'ERROR'"
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A properties file with client settings, such as those of TLS and SASL. Repeatable.")
+    List<Path> commandConfigs = new ArrayList<>();
 
-            Without statements, it reads them from the terminal or from a pipe.
+    @Option(
+            names = "--schema-registry",
+            paramLabel = "URL",
+            description = "The registry for topics with Avro. Default: http://localhost:8081.")
+    String schemaRegistry;
 
-              -f, --file FILE               reads the statements from a file
-              --bootstrap-server HOST:PORT  the brokers (default: localhost:9092)
-              --command-config FILE         settings of the clients, for example for TLS and passwords
-              --schema-registry URL         for topics with Avro (default: http://localhost:8081)
-              --latest                      begins with new records
-              --from-beginning              begins with the oldest records (default)
-              --until-now                   ends at the last records of now, and prints only final results
-              --max-rows N                  ends a query after N rows
-              --time-limit SECONDS          ends after this time
-              --max-delay SECONDS           how late events may arrive at windows that INSERT writes (default: 10)
-              --flink HOST:PORT             runs the statements on a Flink cluster, whose REST address this is
-              --json                        prints JSON also on a terminal
-              --debug                       prints Flink's log and stack traces
-              --help
-            """;
-
-    final List<String> statements = new ArrayList<>();
-    final Properties client = new Properties();
+    @Option(
+            names = "--flink",
+            paramLabel = "HOST:PORT",
+            description = "Run the statements on the Flink cluster with this REST address. Default: in this process.")
     String flink;
-    boolean help;
-    boolean latest;
+
+    @Heading("When to end (default: at Ctrl-C)")
+    @Option(names = "--until-now", description = "End at the last records of now, and print only final results.")
     boolean untilNow;
-    boolean json;
-    boolean debug;
+
+    @Option(names = "--max-rows", paramLabel = "N", description = "End a query after this number of rows.")
     long maxRows = Long.MAX_VALUE;
+
+    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "End the command after this time.")
     long timeLimitSeconds = Long.MAX_VALUE;
+
+    @Heading("Output")
+    @Option(names = "--json", description = "Print JSON also on a terminal.")
+    boolean json;
+
+    @Option(names = "--debug", description = "Print Flink's log and stack traces.")
+    boolean debug;
+
+    @Heading("Input")
+    @Option(
+            names = "--max-delay",
+            paramLabel = "SECONDS",
+            description = "How late events may arrive at windows that INSERT writes. Default: ${DEFAULT-VALUE}.")
     int maxDelaySeconds = 10;
 
-    /** @throws IllegalArgumentException if the arguments are wrong */
-    SqlOptions(String... args) throws IOException {
-        client.setProperty("bootstrap.servers", "localhost:9092");
-        client.setProperty("schema.registry.url", "http://localhost:8081");
-        Properties given = new Properties();
-        Iterator<String> rest = List.of(args).iterator();
-        while (rest.hasNext()) {
-            String option = rest.next();
-            if (!option.startsWith("-")) {
-                statements.add(option);
-                continue;
+    @Option(names = "--latest", description = "Begin with new records.")
+    boolean latest;
+
+    /** Texts and paths of files, in the order of the command line. */
+    private final List<Object> sources = new ArrayList<>();
+
+    @Option(names = "--from-beginning", description = "Begin with the oldest records. This is the default.")
+    void fromBeginning(boolean given) {
+        latest = !given;
+    }
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "Read statements from a file. Repeatable.")
+    void file(Path file) {
+        sources.add(file);
+    }
+
+    @Parameters(
+            index = "0..*",
+            arity = "0..1",
+            paramLabel = "STATEMENTS",
+            description = "SQL, separated by semicolons. Default: read it from the terminal or from a pipe.")
+    void text(String text) {
+        sources.add(text);
+    }
+
+    /** @throws UsageException if a number is out of range */
+    void check() {
+        checkPositive("--max-rows", maxRows);
+        checkPositive("--time-limit", timeLimitSeconds);
+        checkPositive("--max-delay", maxDelaySeconds);
+    }
+
+    private static void checkPositive(String option, long number) {
+        if (number <= 0) {
+            throw new UsageException("The option " + option + " needs a positive number, not '" + number + "'.");
+        }
+    }
+
+    /** The texts to run. Each can have several statements. */
+    List<String> texts() throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (Object source : sources) {
+            texts.add(source instanceof Path file ? Files.readString(file) : (String) source);
+        }
+        return texts;
+    }
+
+    /** The settings of the clients. Options override the files. */
+    Map<String, String> clientSettings() throws IOException {
+        Properties files = new Properties();
+        for (Path file : commandConfigs) {
+            try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+                files.load(reader);
             }
-            switch (option) {
-                case "-f", "--file" -> statements.add(Files.readString(Path.of(value(option, rest))));
-                case "--bootstrap-server" -> given.setProperty("bootstrap.servers", value(option, rest));
-                case "--schema-registry" -> given.setProperty("schema.registry.url", value(option, rest));
-                case "--command-config" -> load(Path.of(value(option, rest)));
-                case "--max-rows" -> maxRows = number(option, rest);
-                case "--time-limit" -> timeLimitSeconds = number(option, rest);
-                case "--max-delay" -> maxDelaySeconds = Math.toIntExact(number(option, rest));
-                case "--flink" -> flink = value(option, rest);
-                default -> setFlag(option);
-            }
         }
-        client.putAll(given);
-    }
-
-    private void setFlag(String option) {
-        switch (option) {
-            case "--latest" -> latest = true;
-            case "--from-beginning" -> latest = false;
-            case "--until-now" -> untilNow = true;
-            case "--json" -> json = true;
-            case "--debug" -> debug = true;
-            case "-h", "--help" -> help = true;
-            default -> throw new IllegalArgumentException("There is no option " + option + ". See --help.");
+        Map<String, String> settings = new HashMap<>();
+        settings.put("bootstrap.servers", "localhost:9092");
+        settings.put("schema.registry.url", "http://localhost:8081");
+        files.stringPropertyNames().forEach(name -> settings.put(name, files.getProperty(name)));
+        if (bootstrapServer != null) {
+            settings.put("bootstrap.servers", bootstrapServer);
         }
-    }
-
-    private void load(Path file) throws IOException {
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            client.load(reader);
+        if (schemaRegistry != null) {
+            settings.put("schema.registry.url", schemaRegistry);
         }
-    }
-
-    private static String value(String option, Iterator<String> rest) {
-        if (!rest.hasNext()) {
-            throw new IllegalArgumentException("The option " + option + " needs a value.");
-        }
-        return rest.next();
-    }
-
-    private static long number(String option, Iterator<String> rest) {
-        String value = value(option, rest);
-        try {
-            long number = Long.parseLong(value);
-            if (number > 0) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // The message below is for both cases.
-        }
-        throw new IllegalArgumentException("The option " + option + " needs a positive number, not '" + value + "'.");
+        return settings;
     }
 }

@@ -4,8 +4,8 @@ import io.barnabas.sql.catalog.KafkaTopics;
 import io.barnabas.sql.catalog.TopicCatalog;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.planner.InterimWindows;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -54,9 +54,8 @@ final class SqlSession implements AutoCloseable {
 
     // The newer method makes the catalog from a text, which must not hold passwords.
     @SuppressWarnings("deprecation")
-    SqlSession(SqlOptions options) {
-        Map<String, String> client = new HashMap<>();
-        options.client.stringPropertyNames().forEach(name -> client.put(name, options.client.getProperty(name)));
+    SqlSession(SqlOptions options) throws IOException {
+        Map<String, String> client = options.clientSettings();
         ConnectorSettings settings = new ConnectorSettings(
                 client,
                 client,

@@ -1,12 +1,9 @@
 package io.barnabas.development;
 
-import io.barnabas.common.config.ConfigException;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
 import io.barnabas.registry.SchemaRegistry;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.server.KafkaServer;
-import io.barnabas.server.StartupException;
 import io.barnabas.server.config.KafkaConfig;
 import java.io.File;
 import java.io.IOException;
@@ -26,38 +23,25 @@ public final class DevelopmentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DevelopmentServer.class);
     private static final String LISTENER = "PLAINTEXT";
 
-    private final Options options;
+    private final DevelopmentCommand options;
     private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
 
-    DevelopmentServer(Options options) {
+    DevelopmentServer(DevelopmentCommand options) {
         this.options = options;
     }
 
     /** Runs until a signal ends the process; exits 1 if it cannot start. */
     public static void main(String[] args) {
-        if (args.length > 0 && args[0].matches("-h|--help")) {
-            System.out.print(Options.USAGE);
-            return;
-        }
         try {
-            DevelopmentServer server = new DevelopmentServer(Options.parse(args));
-            Runtime.getRuntime().addShutdownHook(new Thread(server::close, "shutdown"));
-            System.out.println(server.start());
-        } catch (IllegalArgumentException e) {
-            exit(e.getMessage() + "\n\n" + Options.USAGE);
-        } catch (ConfigException e) {
-            exit(e.explanation());
-        } catch (StartupException | ApiException | IOException e) {
-            exit(e.getMessage());
-        } catch (RuntimeException | Error e) {
+            int exitCode = new DevelopmentCommand(System.out, System.err).run(args);
+            if (exitCode != DevelopmentCommand.SUCCESS) {
+                System.exit(exitCode);
+            }
+        } catch (Error e) {
+            // The threads of the parts that have started would keep the process alive.
             LOG.error("Unexpected error", e);
-            System.exit(1);
+            System.exit(DevelopmentCommand.FAILURE);
         }
-    }
-
-    private static void exit(String reason) {
-        System.err.println(reason);
-        System.exit(1);
     }
 
     /**
@@ -66,7 +50,7 @@ public final class DevelopmentServer implements AutoCloseable {
      * @return one line for the user with all addresses
      */
     String start() throws IOException {
-        Path data = options.data() == null ? temporaryFolder() : options.data();
+        Path data = options.data == null ? temporaryFolder() : options.data.toAbsolutePath();
         EmbeddedZooKeeper zooKeeper = startZooKeeper(data.resolve("zookeeper"));
         KafkaServer broker = new KafkaServer(brokerConfig(data.resolve("kafka"), zooKeeper.connectString()));
         started.push(broker::shutdown);
@@ -77,7 +61,7 @@ public final class DevelopmentServer implements AutoCloseable {
         int registryPort = registry.start().get(0).port();
         return "Kafka is ready at " + address + ", the schema registry at http://localhost:" + registryPort
                 + ", ZooKeeper at " + zooKeeper.connectString() + ". The data is in " + data
-                + (options.data() == null ? " until the end" : "") + ". Ctrl-C stops all.";
+                + (options.data == null ? " until the end" : "") + ". Ctrl-C stops all.";
     }
 
     private Path temporaryFolder() throws IOException {
@@ -88,13 +72,13 @@ public final class DevelopmentServer implements AutoCloseable {
 
     private EmbeddedZooKeeper startZooKeeper(Path folder) throws IOException {
         try {
-            EmbeddedZooKeeper zooKeeper = EmbeddedZooKeeper.start(folder, options.zooKeeperPort());
+            EmbeddedZooKeeper zooKeeper = EmbeddedZooKeeper.start(folder, options.zooKeeperPort);
             started.push(zooKeeper);
             return zooKeeper;
         } catch (IOException e) {
             throw new IOException(
                     "ZooKeeper cannot start: " + e.getMessage() + ". If another program has port "
-                            + options.zooKeeperPort() + ", stop it or choose --zookeeper-port",
+                            + options.zooKeeperPort + ", stop it or choose --zookeeper-port",
                     e);
         }
     }
@@ -102,7 +86,7 @@ public final class DevelopmentServer implements AutoCloseable {
     private KafkaConfig brokerConfig(Path folder, String zooKeeper) {
         Map<String, String> settings = new HashMap<>();
         settings.put("broker.id", "0");
-        settings.put("listeners", LISTENER + "://localhost:" + options.port());
+        settings.put("listeners", LISTENER + "://localhost:" + options.port);
         settings.put("log.dirs", folder.toString());
         settings.put("zookeeper.connect", zooKeeper);
         settings.put("offsets.topic.replication.factor", "1");
@@ -112,7 +96,10 @@ public final class DevelopmentServer implements AutoCloseable {
         settings.put("group.initial.rebalance.delay.ms", "0");
         // The computer does other things as well.
         settings.put("barnabas.slow.request.ms", "0");
-        settings.putAll(options.overrides());
+        for (String override : options.overrides) {
+            String[] keyAndValue = override.split("=", 2);
+            settings.put(keyAndValue[0], keyAndValue[1]);
+        }
         KafkaConfig config = KafkaConfig.of(settings);
         config.warnings().forEach(LOG::warn);
         return config;
@@ -121,7 +108,7 @@ public final class DevelopmentServer implements AutoCloseable {
     private RegistryConfig registryConfig(String broker) {
         return new RegistryConfig(Map.of(
                 "listeners",
-                "http://127.0.0.1:" + options.registryPort(),
+                "http://127.0.0.1:" + options.registryPort,
                 "kafkastore.bootstrap.servers",
                 broker,
                 "kafkastore.topic.replication.factor",

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +25,7 @@ class DevelopmentServerTest {
     void shouldServeSchemasAndDeleteItsDataAtTheEnd() throws IOException {
         // Given
         String line;
-        try (DevelopmentServer server = new DevelopmentServer(Options.parse(FREE_PORTS))) {
+        try (DevelopmentServer server = new DevelopmentServer(parsed(FREE_PORTS))) {
             // When
             line = server.start();
 
@@ -38,7 +40,7 @@ class DevelopmentServerTest {
         // Given
         try (ServerSocket taken = new ServerSocket(0)) {
             String port = Integer.toString(taken.getLocalPort());
-            Options options = Options.parse(new String[] {"--data", data.toString(), "--zookeeper-port", port});
+            DevelopmentCommand options = parsed("--data", data.toString(), "--zookeeper-port", port);
 
             // When
             try (DevelopmentServer server = new DevelopmentServer(options)) {
@@ -52,16 +54,24 @@ class DevelopmentServerTest {
 
     @Test
     void shouldExplainWrongOptions() {
-        assertEquals("There is no option --prot", mistake("--prot", "9092"));
-        assertEquals("--port needs a value", mistake("--port"));
-        assertEquals("--port needs a port, not many", mistake("--port", "many"));
+        assertEquals("prot is not a recognized option", mistake("--prot", "9092"));
+        assertEquals("Option port requires an argument", mistake("--port"));
+        assertEquals("Cannot parse argument 'many' of option port", mistake("--port", "many"));
         assertEquals("--port needs a port, not 65536", mistake("--port", "65536"));
         assertEquals("--override needs KEY=VALUE, not a", mistake("--override", "a"));
     }
 
+    private static DevelopmentCommand parsed(String... args) {
+        DevelopmentCommand command = new DevelopmentCommand(System.out, System.err);
+        command.commandLine().parseArgs(args);
+        return command;
+    }
+
     private static String mistake(String... args) {
-        return assertThrows(IllegalArgumentException.class, () -> Options.parse(args))
-                .getMessage();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        assertEquals(
+                1, new DevelopmentCommand(System.out, new PrintStream(err, true, StandardCharsets.UTF_8)).run(args));
+        return err.toString(StandardCharsets.UTF_8).lines().findFirst().orElseThrow();
     }
 
     private static String group(String pattern, String text) {

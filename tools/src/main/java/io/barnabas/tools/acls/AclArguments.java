@@ -1,5 +1,6 @@
 package io.barnabas.tools.acls;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.AclPermissionType;
@@ -7,17 +8,11 @@ import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
-import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,9 +20,6 @@ import java.util.Set;
 final class AclArguments {
     private static final ResourcePatternFilter THE_CLUSTER =
             ResourcePatternFilter.of(ResourcePattern.literal(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
-
-    /** Options that name resources, in the order in which Apache's command considers them. */
-    private static final Map<String, ResourceType> NAMED = new LinkedHashMap<>();
 
     /** The valid operations of each resource type, in the order of Apache's hash sets. */
     private static final Map<ResourceType, String> OPERATIONS = new EnumMap<>(Map.of(
@@ -44,39 +36,30 @@ final class AclArguments {
             ResourceType.USER,
             "CreateTokens, DescribeTokens, All"));
 
-    static {
-        NAMED.put(AclCommandOptions.TOPIC, ResourceType.TOPIC);
-        NAMED.put(AclCommandOptions.GROUP, ResourceType.GROUP);
-        NAMED.put(AclCommandOptions.TRANSACTIONAL_ID, ResourceType.TRANSACTIONAL_ID);
-        NAMED.put(AclCommandOptions.DELEGATION_TOKEN, ResourceType.DELEGATION_TOKEN);
-        NAMED.put(AclCommandOptions.USER, ResourceType.USER);
-    }
+    private final AclCommandOptions options;
 
-    private final Options options;
-
-    AclArguments(Options options) {
+    AclArguments(AclCommandOptions options) {
         this.options = options;
     }
 
     /** The resources to list; none for all. */
     Set<ResourcePatternFilter> resources() {
-        PatternType patternType = patternType();
         Set<ResourcePatternFilter> resources = new LinkedHashSet<>();
-        NAMED.forEach((option, type) -> options.values(option)
-                .forEach(name -> resources.add(new ResourcePatternFilter(type, name.trim(), patternType))));
-        if (patternType == PatternType.LITERAL
-                && (options.has(AclCommandOptions.CLUSTER) || options.has(AclCommandOptions.IDEMPOTENT))) {
+        resources.addAll(named(ResourceType.TOPIC, options.topics));
+        resources.addAll(named(ResourceType.GROUP, options.groups));
+        resources.addAll(named(ResourceType.TRANSACTIONAL_ID, options.transactionalIds));
+        resources.addAll(named(ResourceType.DELEGATION_TOKEN, options.delegationTokens));
+        resources.addAll(named(ResourceType.USER, options.users));
+        if (options.patternType == PatternType.LITERAL && (options.cluster || options.idempotent)) {
             resources.add(THE_CLUSTER);
         }
         return resources;
     }
 
-    private PatternType patternType() {
-        String value = options.value(AclCommandOptions.PATTERN_TYPE, PatternType.LITERAL.name());
-        return Arrays.stream(PatternType.values())
-                .filter(type -> type != PatternType.UNKNOWN && type.name().equals(value.toUpperCase(Locale.ROOT)))
-                .findFirst()
-                .orElseThrow(() -> OptionException.unparseable(AclCommandOptions.PATTERN_TYPE, value));
+    private List<ResourcePatternFilter> named(ResourceType type, List<String> names) {
+        return names.stream()
+                .map(name -> new ResourcePatternFilter(type, name.trim(), options.patternType))
+                .toList();
     }
 
     /**
@@ -85,7 +68,7 @@ final class AclArguments {
      * @throws UsageException if something is missing or does not fit
      */
     Map<ResourcePattern, Set<AccessControlEntry>> additions() {
-        PatternType patternType = patternType();
+        PatternType patternType = options.patternType;
         if (!patternType.isSpecific()) {
             throw new UsageException(
                     "A '--resource-pattern-type' value of '" + patternType + "' is not valid when adding acls.");
@@ -104,13 +87,15 @@ final class AclArguments {
     /** The entries that the options describe for each resource; none for all entries of the resource. */
     Map<ResourcePatternFilter, Set<AccessControlEntry>> entries() {
         Map<ResourcePatternFilter, Set<AccessControlEntry>> entries = new LinkedHashMap<>();
-        boolean producer = options.has(AclCommandOptions.PRODUCER);
-        boolean consumer = options.has(AclCommandOptions.CONSUMER);
+        boolean producer = options.producer;
+        boolean consumer = options.consumer;
         Set<AccessControlEntry> described = producer || consumer ? Set.of() : entries(operations());
         Set<ResourcePatternFilter> resources = resources();
         if (resources.isEmpty()) {
-            throw new UsageException("You must provide at least one resource: --topic <topic> or --cluster or --group "
-                    + "<group> or --delegation-token <Delegation Token ID>");
+            throw new UsageException(
+                    "You must provide at least one resource",
+                    "name it with --topic, --group, --cluster, --transactional-id, --delegation-token or"
+                            + " --user-principal.");
         }
         if (!producer && !consumer) {
             resources.forEach(resource -> entries.put(resource, described));
@@ -118,7 +103,7 @@ final class AclArguments {
         if (producer) {
             add(entries, ResourceType.TOPIC, AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE);
             add(entries, ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE, AclOperation.DESCRIBE);
-            if (options.has(AclCommandOptions.IDEMPOTENT)) {
+            if (options.idempotent) {
                 entries.put(THE_CLUSTER, entries(List.of(AclOperation.IDEMPOTENT_WRITE)));
             }
         }
@@ -153,24 +138,14 @@ final class AclArguments {
 
     private Set<AclOperation> operations() {
         Set<AclOperation> operations = new LinkedHashSet<>();
-        options.values(AclCommandOptions.OPERATION).forEach(name -> operations.add(AclOperation.ofTitle(name.trim())));
+        options.operations.forEach(name -> operations.add(AclOperation.ofTitle(name.trim())));
         return operations.isEmpty() ? Set.of(AclOperation.ALL) : operations;
     }
 
     private Set<AccessControlEntry> entries(Collection<AclOperation> operations) {
         Set<AccessControlEntry> entries = new LinkedHashSet<>();
-        add(
-                entries,
-                AclPermissionType.ALLOW,
-                principals(AclCommandOptions.ALLOW_PRINCIPAL),
-                options.values(AclCommandOptions.ALLOW_HOST),
-                operations);
-        add(
-                entries,
-                AclPermissionType.DENY,
-                principals(AclCommandOptions.DENY_PRINCIPAL),
-                options.values(AclCommandOptions.DENY_HOST),
-                operations);
+        add(entries, AclPermissionType.ALLOW, principals(options.allowPrincipals), options.allowHosts, operations);
+        add(entries, AclPermissionType.DENY, principals(options.denyPrincipals), options.denyHosts, operations);
         return entries;
     }
 
@@ -183,7 +158,7 @@ final class AclArguments {
         for (String principal : principals) {
             for (AclOperation operation : operations) {
                 if (operation == AclOperation.ANY) {
-                    throw ToolException.illegal("operation must not be ANY");
+                    throw new UsageException("operation must not be ANY");
                 }
                 for (String host : hosts.isEmpty() ? List.of(AccessControlEntry.ANY_HOST) : hosts) {
                     entries.add(new AccessControlEntry(principal, host.trim(), operation, type));
@@ -192,13 +167,13 @@ final class AclArguments {
         }
     }
 
-    /** The principals given for an option. */
-    List<String> principals(String option) {
-        return options.values(option).stream()
+    /** Trims and checks the principals of an option. */
+    static List<String> principals(List<String> given) {
+        return given.stream()
                 .map(String::trim)
                 .peek(principal -> {
                     if (principal.indexOf(':') < 0) {
-                        throw ToolException.illegal(
+                        throw new UsageException(
                                 "expected a string in format principalType:principalName but got " + principal);
                     }
                 })

@@ -1,6 +1,6 @@
 package io.barnabas.tools.acls;
 
-import io.barnabas.clients.BootstrapException;
+import io.barnabas.cli.Syntax;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBinding;
@@ -8,10 +8,7 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourcePatternFilter;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -27,10 +24,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-acls.sh}: lists, adds, removes and explains ACLs. */
+@Command(
+        name = "kafka-acls.sh",
+        description = "Lists, adds, removes and explains ACLs, the rules for who may do what in the cluster.",
+        footer = {
+            "# Let alice write to a topic",
+            "kafka-acls.sh --bootstrap-server localhost:9092"
+                    + " --add --allow-principal User:alice --producer --topic salaries",
+            "# Show the ACLs of the topic",
+            "kafka-acls.sh --bootstrap-server localhost:9092 --list --topic salaries",
+            "# Remove all of them",
+            "kafka-acls.sh --bootstrap-server localhost:9092 --remove --topic salaries --force"
+        })
 public final class AclCommand extends AdminTool {
-    private static final String PURPOSE = "This tool helps to manage acls on kafka.";
     private static final Set<String> AUTHORIZERS =
             Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
 
@@ -39,12 +49,14 @@ public final class AclCommand extends AdminTool {
             .thenComparing(ResourcePattern::patternType)
             .thenComparing(ResourcePattern::name);
 
-    private final Options options = AclCommandOptions.model();
+    @Mixin
+    final AclCommandOptions options = new AclCommandOptions();
+
     private final AclArguments arguments = new AclArguments(options);
     private final BufferedReader in;
 
     AclCommand(InputStream in, PrintStream out, PrintStream err) {
-        super("kafka-acls", out, err);
+        super(Syntax.JOPT, out, err);
         this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 
@@ -53,69 +65,44 @@ public final class AclCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            AclCommandOptions.check(options, err);
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (OptionException e) {
-            return uncaught(e);
-        }
-        try {
-            execute();
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failedInApachesWords(e);
-        }
-    }
-
-    private void execute() throws ExecutionException, InterruptedException, IOException {
-        if (options.has(AclCommandOptions.ADD)) {
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        options.check(given());
+        if (options.add) {
             Map<ResourcePattern, Set<AccessControlEntry>> additions = arguments.additions();
             try (AclService acls = connect()) {
                 add(acls, additions);
             }
-        } else if (options.has(AclCommandOptions.REMOVE)) {
+        } else if (options.remove) {
             Map<ResourcePatternFilter, Set<AccessControlEntry>> removals = arguments.entries();
             try (AclService acls = connect()) {
                 remove(acls, removals);
             }
-        } else if (options.has(AclCommandOptions.EXPLAIN)) {
-            AclExplanation explanation = AclExplanation.parse(options.values(AclCommandOptions.EXPLAIN));
+        } else if (!options.explain.isEmpty()) {
+            AclExplanation explanation = AclExplanation.parse(options.explain);
             try (AclService acls = connect()) {
                 explanation
                         .lines(Acls.of(acls.describe(explanation.relevant())))
                         .forEach(out::println);
             }
         } else {
-            // Before a connection is made, which can take long.
-            arguments.resources();
+            List<String> principals = AclArguments.principals(options.principals);
             try (AclService acls = connect()) {
-                list(acls);
+                list(acls, principals);
             }
         }
+        return SUCCESS;
     }
 
     private AclService connect() throws IOException, ExecutionException, InterruptedException {
-        if (options.has(AclCommandOptions.BOOTSTRAP)) {
-            return AclService.of(connect(
-                    options.value(AclCommandOptions.BOOTSTRAP), options.value(AclCommandOptions.COMMAND_CONFIG), null));
+        if (options.bootstrapServer != null) {
+            return AclService.of(connect(options.bootstrapServer, options.commandConfig, null));
         }
-        String authorizer = options.value(AclCommandOptions.AUTHORIZER);
-        if (authorizer != null && !AUTHORIZERS.contains(authorizer)) {
-            throw new ToolException("java.lang.ClassNotFoundException", authorizer);
+        Map<String, String> settings = options.authorizerSettings();
+        err.println("Warning: --authorizer-properties is deprecated. Use --bootstrap-server once a broker runs.");
+        if (options.authorizer != null && !AUTHORIZERS.contains(options.authorizer)) {
+            throw new ToolException("java.lang.ClassNotFoundException", options.authorizer);
         }
-        return ZooKeeperAcls.connect(
-                options.values(AclCommandOptions.AUTHORIZER_PROPERTIES), options.value(AclCommandOptions.ZK_TLS_FILE));
+        return ZooKeeperAcls.connect(settings, options.zooKeeperTlsFile);
     }
 
     private void add(AclService acls, Map<ResourcePattern, Set<AccessControlEntry>> additions)
@@ -155,7 +142,7 @@ public final class AclCommand extends AdminTool {
     }
 
     private boolean isConfirmed(String question) throws IOException {
-        if (options.has(AclCommandOptions.FORCE)) {
+        if (options.force) {
             return true;
         }
         out.println(question);
@@ -163,13 +150,12 @@ public final class AclCommand extends AdminTool {
         return "y".equalsIgnoreCase(in.readLine());
     }
 
-    private void list(AclService acls) throws ExecutionException, InterruptedException {
+    private void list(AclService acls, List<String> principals) throws ExecutionException, InterruptedException {
         Set<AclBinding> found = new LinkedHashSet<>();
         Set<ResourcePatternFilter> resources = arguments.resources();
         for (ResourcePatternFilter resource : resources.isEmpty() ? Set.of(ResourcePatternFilter.ANY) : resources) {
             found.addAll(acls.describe(new AclBindingFilter(resource, AccessControlEntryFilter.ANY)));
         }
-        List<String> principals = arguments.principals(AclCommandOptions.PRINCIPAL);
         if (principals.isEmpty()) {
             print(found);
         }
@@ -192,14 +178,11 @@ public final class AclCommand extends AdminTool {
     }
 
     /** Apache's command reports failures on standard output, with an empty line at the end. */
-    private int failedInApachesWords(Exception failure) {
-        if (failure instanceof InterruptedException) {
-            Thread.currentThread().interrupt();
-        }
+    @Override
+    protected int failed(Exception failure) {
         String wrapper = null;
-        Throwable cause = failure;
-        if (failure instanceof ExecutionException && failure.getCause() != null) {
-            cause = failure.getCause();
+        Throwable cause = unwrap(failure);
+        if (cause != failure) {
             wrapper = "java.util.concurrent.ExecutionException: " + kafkaText(cause);
         } else if (isAboutServers(failure)) {
             wrapper = "org.apache.kafka.common.KafkaException: Failed to create new KafkaAdminClient";
@@ -214,11 +197,7 @@ public final class AclCommand extends AdminTool {
         }
         out.println();
         out.flush();
-        if (cause instanceof BootstrapException unreachable) {
-            advise(unreachable);
-        } else {
-            hint(cause);
-        }
+        hint(cause);
         return FAILURE;
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.acls;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBindingFilter;
@@ -10,7 +11,6 @@ import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.tools.ToolException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +37,11 @@ record AclExplanation(String principal, AclOperation operation, ResourceType typ
         ResourceType type = ResourceType.ofName(
                 resource.substring(0, colon < 0 ? resource.length() : colon).replace('-', '_'));
         if (type.operations().isEmpty() || colon < 0 && type != ResourceType.CLUSTER) {
-            throw ToolException.illegal("expected a resource like topic:orders, group:billing, transactional-id:t1 or"
+            throw new UsageException("expected a resource like topic:orders, group:billing, transactional-id:t1 or"
                     + " cluster but got " + resource);
         }
         if (!type.operations().contains(operation)) {
-            throw ToolException.illegal(
+            throw new UsageException(
                     "expected an operation of " + type.title() + " (" + titles(type) + ") but got " + words.get(1));
         }
         return new AclExplanation(

@@ -37,26 +37,16 @@ final class ZooKeeperAcls implements AclService {
     /**
      * Connects and reads all ACLs.
      *
-     * @param properties {@code key=value} pairs, as in server.properties
+     * @param properties settings, as in server.properties
      * @param tlsFile a file with more of them, or null
      */
-    static ZooKeeperAcls connect(List<String> properties, String tlsFile)
+    static ZooKeeperAcls connect(Map<String, String> properties, String tlsFile)
             throws IOException, ExecutionException, InterruptedException {
         Map<String, String> settings = new HashMap<>();
         if (tlsFile != null) {
             settings.putAll(Tool.propertiesFrom(tlsFile));
         }
-        for (String property : properties) {
-            int equals = property.indexOf('=');
-            if (equals < 0 || equals == property.length() - 1) {
-                // The brace is in Apache's text, too.
-                throw ToolException.illegal("Missing value for key "
-                        + property.substring(0, equals < 0 ? property.length() : equals) + "}");
-            }
-            settings.put(
-                    property.substring(0, equals).trim(),
-                    property.substring(equals + 1).trim());
-        }
+        settings.putAll(properties);
         ZooKeeperAcls acls = new ZooKeeperAcls(config(settings));
         try {
             acls.store.start().get();

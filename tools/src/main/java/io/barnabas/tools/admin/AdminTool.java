@@ -1,14 +1,14 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigException;
-import io.barnabas.tools.OptionException;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +23,8 @@ public abstract class AdminTool extends Tool {
     private static final String EXECUTION_EXCEPTION = "java.util.concurrent.ExecutionException";
     private static final String NO_CLIENT = "Failed to create new KafkaAdminClient";
 
-    protected AdminTool(String usageName, PrintStream out, PrintStream err) {
-        super(usageName, out, err);
+    protected AdminTool(Syntax syntax, PrintStream out, PrintStream err) {
+        super(syntax, out, err);
     }
 
     /**
@@ -51,11 +51,11 @@ public abstract class AdminTool extends Tool {
      */
     protected static void checkAddresses(String servers) {
         if (servers.isBlank()) {
-            throw new UsageException("Error while validating the bootstrap address\n");
+            throw new UsageException("Error while validating the bootstrap address");
         }
         for (String server : servers.split(",")) {
             if (!hasPort(server)) {
-                throw new UsageException("Please provide valid host:port like host1:9091,host2:9092\n");
+                throw new UsageException("Please provide valid host:port like host1:9091,host2:9092");
             }
         }
     }
@@ -93,19 +93,10 @@ public abstract class AdminTool extends Tool {
      * @param before what goes before the text
      */
     protected final int failed(String before, Throwable failure) {
-        out.flush();
-        Throwable cause =
-                failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof BootstrapException unreachable) {
-            err.println(before + unreachable.getMessage());
-            advise(unreachable);
-            return FAILURE;
-        }
-        if (failure instanceof InterruptedException) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        }
-        if (failure instanceof ExecutionException) {
+        Throwable cause = unwrap(failure);
+        if (cause instanceof BootstrapException) {
+            err.println(before + cause.getMessage());
+        } else if (failure instanceof ExecutionException) {
             err.println(before + kafkaText(cause));
             err.println(EXECUTION_EXCEPTION + ": " + kafkaText(cause));
         } else if (isAboutServers(failure)) {
@@ -115,25 +106,6 @@ public abstract class AdminTool extends Tool {
         } else {
             err.println(before + failure.getMessage());
             err.println(kafkaText(failure));
-        }
-        hint(cause);
-        return FAILURE;
-    }
-
-    /** The text that the JVM prints for an uncaught exception. */
-    protected final int uncaught(Throwable failure) {
-        out.flush();
-        Throwable cause =
-                failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof BootstrapException unreachable) {
-            err.println(unreachable.getMessage());
-            advise(unreachable);
-            return FAILURE;
-        }
-        if (failure instanceof OptionException || !(failure instanceof ExecutionException)) {
-            err.println("Exception in thread \"main\" " + kafkaText(failure));
-        } else {
-            err.println("Exception in thread \"main\" " + EXECUTION_EXCEPTION + ": " + kafkaText(cause));
         }
         hint(cause);
         return FAILURE;

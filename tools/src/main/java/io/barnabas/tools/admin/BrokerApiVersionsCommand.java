@@ -1,5 +1,7 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.BrokerApiVersions;
@@ -10,8 +12,7 @@ import io.barnabas.common.Node;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessageType.ListenerType;
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
+import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -21,20 +22,33 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-broker-api-versions.sh}: prints the API versions that each broker supports. */
+@Command(
+        name = "kafka-broker-api-versions.sh",
+        description = "Prints the requests that each broker understands, with their versions.",
+        footer = {
+            "# List the brokers and their requests",
+            "kafka-broker-api-versions.sh --bootstrap-server localhost:9092",
+            "# Check that a client can log in with its settings",
+            "kafka-broker-api-versions.sh --bootstrap-server localhost:9093 --command-config client.properties"
+        })
 public final class BrokerApiVersionsCommand extends AdminTool {
-    private static final String PURPOSE = "This tool helps to retrieve broker version information.";
-    private static final String BOOTSTRAP = "bootstrap-server";
+    @Heading("Connection")
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
 
-    private final Options options = model();
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
 
     BrokerApiVersionsCommand(PrintStream out, PrintStream err) {
-        super("kafka-broker-api-versions", out, err);
-    }
-
-    static Options model() {
-        return new Options("kafka-broker-api-versions").flags("help", "version").arguments(BOOTSTRAP, "command-config");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -42,31 +56,20 @@ public final class BrokerApiVersionsCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            if (!options.has(BOOTSTRAP)) {
-                throw new UsageException("Missing required argument \"[" + BOOTSTRAP + "]\"");
-            }
-            try (Admin admin = connect(options.value(BOOTSTRAP), options.value("command-config"), null)) {
-                describe(admin);
-            }
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (ExecutionException e) {
-            // Apache's command has a client of its own, which does not wrap this exception.
-            boolean plain = e.getCause() instanceof ApiException failure && ClientExceptions.isAuthentication(failure);
-            return uncaught(plain ? e.getCause() : e);
-        } catch (InterruptedException | IOException | RuntimeException e) {
-            return uncaught(e);
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        try (Admin admin = connect(bootstrapServer, commandConfig, null)) {
+            describe(admin);
         }
+        return SUCCESS;
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        // Apache's command has a client of its own, which does not wrap this exception.
+        if (unwrap(failure) instanceof ApiException cause && ClientExceptions.isAuthentication(cause)) {
+            return super.failed(cause);
+        }
+        return super.failed(failure);
     }
 
     private void describe(Admin admin) throws ExecutionException, InterruptedException {

@@ -4,6 +4,7 @@ import static io.barnabas.tools.admin.ConfigCommandOptions.CLIENTS;
 import static io.barnabas.tools.admin.ConfigCommandOptions.IPS;
 import static io.barnabas.tools.admin.ConfigCommandOptions.USERS;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClientQuotaAlteration;
 import io.barnabas.clients.admin.ClientQuotaAlteration.Op;
@@ -83,25 +84,24 @@ final class ClientEntityConfigs {
             unknown.addAll(changes.deleted());
             unknown.removeIf(IP_QUOTAS::contains);
             if (!unknown.isEmpty()) {
-                throw new IllegalArgumentException("Only connection quota configs can be added for 'ips' using"
-                        + " --bootstrap-server. Unexpected config names: " + String.join(",", unknown));
+                throw unexpected("connection quota", "added", IPS, unknown);
             }
             alterQuotas(changes);
             return;
         }
         boolean usersOnly = types.equals(List.of(USERS));
-        throwIfUnexpected(usersOnly, "added", "Set", changes.added().keySet());
-        throwIfUnexpected(usersOnly, "deleted", "ArrayBuffer", changes.deleted());
+        throwIfUnexpected(usersOnly, "added", changes.added().keySet());
+        throwIfUnexpected(usersOnly, "deleted", changes.deleted());
         boolean hasCredentials = changes.added().keySet().stream().anyMatch(ClientEntityConfigs::isMechanism)
                 || changes.deleted().stream().anyMatch(ClientEntityConfigs::isMechanism);
         boolean hasQuotas = changes.added().keySet().stream().anyMatch(QUOTAS::contains)
                 || changes.deleted().stream().anyMatch(QUOTAS::contains);
         if (hasCredentials && names.contains("")) {
-            throw new IllegalArgumentException("The use of --entity-default or --user-defaults is not allowed with User"
+            throw new UsageException("The use of --entity-default or --user-defaults is not allowed with User"
                     + " SCRAM Credentials using --bootstrap-server.");
         }
         if (hasCredentials && hasQuotas) {
-            throw new IllegalArgumentException("Cannot alter both quota and SCRAM credential configs simultaneously for"
+            throw new UsageException("Cannot alter both quota and SCRAM credential configs simultaneously for"
                     + " 'users' using --bootstrap-server.");
         }
         if (hasCredentials) {
@@ -115,17 +115,18 @@ final class ClientEntityConfigs {
         return ScramMechanism.forName(name).isPresent();
     }
 
-    /** @param collection what Apache's command calls the list of names */
-    private static void throwIfUnexpected(
-            boolean usersOnly, String verb, String collection, Collection<String> configs) {
-        List<String> unexpected = new ArrayList<>(configs);
-        unexpected.removeIf(name -> QUOTAS.contains(name) || usersOnly && isMechanism(name));
-        if (!unexpected.isEmpty()) {
-            throw new IllegalArgumentException("Only " + (usersOnly ? "quota and SCRAM credential" : "quota")
-                    + " configs can be " + verb + " for '" + (usersOnly ? USERS : CLIENTS)
-                    + "' using --bootstrap-server. Unexpected config names: " + collection + "("
-                    + String.join(", ", unexpected) + ")");
+    private static void throwIfUnexpected(boolean usersOnly, String verb, Collection<String> configs) {
+        List<String> unknown = new ArrayList<>(configs);
+        unknown.removeIf(name -> QUOTAS.contains(name) || usersOnly && isMechanism(name));
+        if (!unknown.isEmpty()) {
+            throw unexpected(
+                    usersOnly ? "quota and SCRAM credential" : "quota", verb, usersOnly ? USERS : CLIENTS, unknown);
         }
+    }
+
+    private static UsageException unexpected(String allowed, String verb, String type, List<String> names) {
+        return HiddenArguments.mistake("Only " + allowed + " configs can be " + verb + " for '" + type
+                + "' using --bootstrap-server. Leave out " + String.join(", ", names));
     }
 
     private void alterQuotas(ConfigChanges changes) throws ExecutionException, InterruptedException {
@@ -152,7 +153,7 @@ final class ClientEntityConfigs {
         try {
             return Double.valueOf(value);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("Cannot parse quota configuration value for " + name + ": " + value);
+            throw HiddenArguments.mistake("Cannot parse quota configuration value for " + name + ": " + value);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.barnabas.tools.admin;
 
-import io.barnabas.tools.Options;
+import io.barnabas.cli.UsageException;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,22 +23,24 @@ record ConfigChanges(Map<String, String> added, List<String> deleted) {
     /**
      * Parses the settings on the command line. Values with commas stand in square brackets.
      *
-     * @throws IllegalArgumentException when a change has no value, or the name of an added setting has invalid characters
+     * @throws UsageException when a change has no value, or the name of an added setting has invalid characters
      */
-    static ConfigChanges of(Options options) throws IOException {
+    static ConfigChanges of(ConfigCommandOptions options) throws IOException {
         Map<String, String> added = new LinkedHashMap<>();
-        if (options.has("add-config-file")) {
-            added.putAll(Tool.propertiesFrom(options.value("add-config-file")));
+        if (options.addConfigFile != null) {
+            added.putAll(Tool.propertiesFrom(options.addConfigFile));
         }
-        if (options.has("add-config")) {
+        if (options.addConfig != null) {
             List<String[]> pairs = new ArrayList<>();
-            for (String each : options.value("add-config").split("," + OUTSIDE_BRACKETS)) {
+            for (String each : options.addConfig.split("," + OUTSIDE_BRACKETS)) {
                 pairs.add(each.split("\\s*=\\s*" + OUTSIDE_BRACKETS, -1));
             }
             for (String[] pair : pairs) {
                 if (pair.length != 2) {
-                    throw new IllegalArgumentException("requirement failed: Invalid entity config: all configs to be "
-                            + "added must be in the format \"key=val\".");
+                    throw new UsageException(
+                            "requirement failed: Invalid entity config: all configs to be "
+                                    + "added must be in the format \"key=val\".",
+                            "put a value with commas or equals signs in brackets: cleanup.policy=[compact,delete].");
                 }
             }
             for (String[] pair : pairs) {
@@ -46,7 +48,7 @@ record ConfigChanges(Map<String, String> added, List<String> deleted) {
             }
         }
         List<String> deleted = new ArrayList<>();
-        for (String argument : options.values("delete-config")) {
+        for (String argument : options.deleteConfig) {
             for (String name : argument.split(",")) {
                 deleted.add(name.trim());
             }
@@ -60,7 +62,7 @@ record ConfigChanges(Map<String, String> added, List<String> deleted) {
             char c = name.charAt(i);
             boolean allowed = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
             if (!allowed && c != '.' && c != '_' && c != '-') {
-                throw new IllegalArgumentException("Invalid character found for config key: " + name);
+                throw HiddenArguments.mistake("Invalid character found for config key: " + name);
             }
         }
     }
@@ -70,9 +72,6 @@ record ConfigChanges(Map<String, String> added, List<String> deleted) {
         return !added.containsKey(MESSAGE_FORMAT_VERSION)
                 ? null
                 : "WARNING: The configuration " + MESSAGE_FORMAT_VERSION + "=" + added.get(MESSAGE_FORMAT_VERSION)
-                        + " is specified. This configuration will be ignored if the version is newer than the "
-                        + "inter.broker.protocol.version specified in the broker or if the "
-                        + "inter.broker.protocol.version is 3.0 or newer. This configuration is deprecated and it "
-                        + "will be removed in Apache Kafka 4.0.";
+                        + " is specified. It is deprecated, and has no effect once inter.broker.protocol.version is 3.0 or later.";
     }
 }

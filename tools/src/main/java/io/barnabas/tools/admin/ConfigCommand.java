@@ -1,5 +1,6 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
@@ -9,10 +10,7 @@ import io.barnabas.clients.admin.ConfigEntry;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import io.barnabas.tools.admin.ConfigDescriber.MissingBrokerException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,21 +19,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-configs.sh}: settings of topics and brokers, and what brokers store for users, clients and addresses. */
+@Command(
+        name = "kafka-configs.sh",
+        description = "Shows and changes the settings of topics and brokers, quotas, and the SCRAM passwords of users.",
+        footer = {
+            "# Show all settings of a topic",
+            "kafka-configs.sh --bootstrap-server localhost:9092 --describe --entity-type topics --entity-name orders --all",
+            "# Keep its records for 30 days",
+            "kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type topics --entity-name orders --add-config retention.ms=2592000000",
+            "# Give a user a password",
+            "kafka-configs.sh --bootstrap-server localhost:9092 --alter --user carol --add-config 'SCRAM-SHA-512=[password=change-me]'"
+        })
 public final class ConfigCommand extends AdminTool {
-    private static final String PURPOSE =
-            "This tool helps to manipulate and describe entity config for a topic, client, "
-                    + "user, broker, ip or client-metrics";
     private static final int ALTER_TIMEOUT_MS = 30_000;
 
-    private final ConfigCommandOptions commandLine = new ConfigCommandOptions();
-    private final Options options = commandLine.given();
+    @Mixin
+    final ConfigCommandOptions options = new ConfigCommandOptions();
 
     private String cure;
 
     ConfigCommand(PrintStream out, PrintStream err) {
-        super("kafka-configs", out, err);
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -43,64 +51,52 @@ public final class ConfigCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            commandLine.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check();
-            if (isRefused()) {
-                return FAILURE;
-            }
-            if (options.has("zookeeper")) {
-                executeOnZooKeeper();
-                return SUCCESS;
-            }
-            String servers = options.value("bootstrap-server");
-            try (Admin admin = connect(servers, options.value("command-config"), null)) {
-                execute(admin);
-            }
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (IllegalArgumentException | OptionException e) {
-            return told(e);
-        } catch (ToolException e) {
-            return e.isInvalidConfiguration() ? told(e) : unexpected(args, e);
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return unexpected(args, e);
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        options.check(given());
+        String type = options.entityTypes().get(0);
+        if (options.bootstrapController != null) {
+            return refuseControllers();
         }
+        if (type.equals(ConfigCommandOptions.CLIENT_METRICS)) {
+            err.println("Client metrics need KRaft, so a cluster with ZooKeeper has no settings for them.");
+            return FAILURE;
+        }
+        List<String> names = options.entityNames(given());
+        ConfigChanges changes = options.alter ? ConfigChanges.of(options) : null;
+        if (options.zooKeeper != null) {
+            executeOnZooKeeper(type, names, changes);
+            return SUCCESS;
+        }
+        try (Admin admin = connect(options.bootstrapServer, options.commandConfig, null)) {
+            execute(admin, type, names, changes);
+        }
+        return SUCCESS;
     }
 
-    private int told(RuntimeException mistake) {
-        out.flush();
-        err.println(mistake.getMessage());
-        hint(mistake);
-        return FAILURE;
-    }
-
-    private int unexpected(String[] args, Exception failure) {
-        out.flush();
-        err.println(
-                "Error while executing config command with args '" + HiddenArguments.in(String.join(" ", args)) + "'");
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof IllegalArgumentException
+                || failure instanceof ToolException tool && tool.isInvalidConfiguration()) {
+            err.println(failure.getMessage());
+            hint(failure);
+            return FAILURE;
+        }
+        String args = HiddenArguments.in(String.join(" ", given().words()));
+        err.println("Error while executing config command with args '" + args + "'");
         if (failure instanceof MissingBrokerException) {
             // Prints the text of Apache's command when the broker has not answered for half a minute.
             err.println("java.util.concurrent.TimeoutException");
             hint(failure.getMessage());
         } else if (failure.getCause() instanceof BootstrapException unreachable) {
             err.println(unreachable.getMessage());
-            advise(unreachable);
+            hint(unreachable);
         } else if (isAboutServers(failure)) {
             err.println("org.apache.kafka.common.KafkaException: Failed to create new KafkaAdminClient");
             err.println("Caused by: " + kafkaText(failure));
             hint(failure);
         } else if (failure instanceof ExecutionException) {
             err.println("java.util.concurrent.ExecutionException: " + kafkaText(failure.getCause()));
-            hint(cure == null ? Hints.of(failure.getCause()) : cure);
+            hint(cure == null ? Hints.of(failure.getCause(), given().words()) : cure);
         } else {
             err.println(kafkaText(failure));
             hint(failure);
@@ -108,47 +104,27 @@ public final class ConfigCommand extends AdminTool {
         return FAILURE;
     }
 
-    /** Reports options that are impossible with ZooKeeper. */
-    private boolean isRefused() {
-        String type = commandLine.entityTypes().get(0);
-        if (options.has("bootstrap-controller")) {
-            err.println(
-                    "--bootstrap-controller names KRaft's controllers, which a cluster with ZooKeeper does not have.");
-            hint("name one of the brokers, for example --bootstrap-server localhost:9092.");
-        } else if (type.equals(ConfigCommandOptions.CLIENT_METRICS)) {
-            err.println("Client metrics need KRaft, so a cluster with ZooKeeper has no settings for them.");
-        } else {
-            return false;
-        }
-        return true;
-    }
-
-    private void executeOnZooKeeper() throws ExecutionException, InterruptedException, IOException {
+    private void executeOnZooKeeper(String type, List<String> names, ConfigChanges changes)
+            throws ExecutionException, InterruptedException, IOException {
         out.println("Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.");
-        out.println("Use --bootstrap-server instead to specify a broker to connect to.");
-        String type = commandLine.entityTypes().get(0);
-        String tlsFile = options.value("zk-tls-config-file");
-        Map<String, String> security = tlsFile == null ? Map.of() : propertiesFrom(tlsFile);
-        try (ZooKeeperConfigs configs = new ZooKeeperConfigs(options.value("zookeeper"), security, out)) {
-            if (options.has("alter")) {
-                configs.alter(type, commandLine.entityNames(), ConfigChanges.of(options));
+        out.println("Once a broker runs, --bootstrap-server does the same.");
+        Map<String, String> security =
+                options.zooKeeperTlsFile == null ? Map.of() : propertiesFrom(options.zooKeeperTlsFile);
+        try (ZooKeeperConfigs configs = new ZooKeeperConfigs(options.zooKeeper, security, out)) {
+            if (options.alter) {
+                configs.alter(type, names.get(0), changes);
             } else {
-                configs.describe(type, commandLine.entityNames());
+                configs.describe(type, names);
             }
         }
     }
 
-    private void execute(Admin admin) throws ExecutionException, InterruptedException, IOException {
-        String type = commandLine.entityTypes().get(0);
-        List<String> names = commandLine.entityNames();
-        boolean alter = options.has("alter");
-        if (alter && names.size() != commandLine.entityTypes().size()) {
-            throw new IllegalArgumentException("An entity name must be specified for every entity type");
-        }
+    private void execute(Admin admin, String type, List<String> names, ConfigChanges changes)
+            throws ExecutionException, InterruptedException {
         if (ClientEntityConfigs.isServed(type)) {
-            ClientEntityConfigs configs = new ClientEntityConfigs(admin, commandLine.entityTypes(), names);
-            if (alter) {
-                configs.alter(ConfigChanges.of(options));
+            ClientEntityConfigs configs = new ClientEntityConfigs(admin, options.entityTypes(), names);
+            if (options.alter) {
+                configs.alter(changes);
                 printCompleted(type, names.get(0));
             } else {
                 configs.describe(out);
@@ -157,10 +133,10 @@ public final class ConfigCommand extends AdminTool {
         }
         ConfigDescriber describer = new ConfigDescriber(admin, out);
         try {
-            if (alter) {
-                alter(admin, describer, type, names.get(0));
+            if (options.alter) {
+                alter(admin, describer, type, names.get(0), changes);
             } else {
-                describer.describe(type, names.isEmpty() ? null : names.get(0), options.has("all"));
+                describer.describe(type, names.isEmpty() ? null : names.get(0), options.all);
             }
         } catch (ExecutionException e) {
             if (type.equals(ConfigCommandOptions.TOPICS)
@@ -177,9 +153,8 @@ public final class ConfigCommand extends AdminTool {
         }
     }
 
-    private void alter(Admin admin, ConfigDescriber describer, String type, String name)
-            throws ExecutionException, InterruptedException, IOException {
-        ConfigChanges changes = ConfigChanges.of(options);
+    private void alter(Admin admin, ConfigDescriber describer, String type, String name, ConfigChanges changes)
+            throws ExecutionException, InterruptedException {
         if (changes.warning() != null) {
             out.println(changes.warning());
         }

@@ -1,14 +1,18 @@
 package io.barnabas.tools.admin;
 
-import io.barnabas.tools.Options;
-import io.barnabas.tools.PastedDashes;
-import io.barnabas.tools.UsageException;
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import io.barnabas.tools.SharedHelp;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
 
 /** Defines and validates the options of {@code kafka-configs.sh}, and finds the entities that they name. */
 final class ConfigCommandOptions {
@@ -20,120 +24,187 @@ final class ConfigCommandOptions {
     static final String IPS = "ips";
     static final String CLIENT_METRICS = "client-metrics";
 
-    private static final String SERVER = "bootstrap-server";
-    private static final String CONTROLLER = "bootstrap-controller";
-    private static final String ZOOKEEPER = "zookeeper";
     private static final List<String> TYPES_OF_BROKERS =
             List.of(TOPICS, CLIENTS, USERS, BROKERS, IPS, BROKER_LOGGERS, CLIENT_METRICS);
     private static final List<String> TYPES_OF_ZOOKEEPER = List.of(USERS, BROKERS);
 
-    /** An option that is short for an entity type and a name, or for the type's default. */
-    private record Shortcut(String option, String type) {}
+    @Heading("Actions (choose one)")
+    @Option(names = "--describe", description = "Print the entity's own settings, without inherited ones.")
+    boolean describe;
 
-    /** The shortcuts in the order in which they are evaluated. */
-    private static final List<Shortcut> SHORTCUTS = List.of(
-            new Shortcut("topic", TOPICS),
-            new Shortcut("client", CLIENTS),
-            new Shortcut("user", USERS),
-            new Shortcut("broker", BROKERS),
-            new Shortcut("broker-logger", BROKER_LOGGERS),
-            new Shortcut("ip", IPS));
+    @Option(names = "--alter", description = "Set or remove settings of the entity.")
+    boolean alter;
 
-    private static final List<Shortcut> DEFAULTS = List.of(
-            new Shortcut("client-defaults", CLIENTS),
-            new Shortcut("user-defaults", USERS),
-            new Shortcut("broker-defaults", BROKERS),
-            new Shortcut("ip-defaults", IPS));
+    @Heading("Connection")
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "Brokers to contact first, separated by commas. Required, except with --zookeeper.")
+    String bootstrapServer;
 
-    private final Options options = model();
-    private String[] words = {};
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
 
-    static Options model() {
-        return new Options("kafka-configs")
-                .flags("alter", "describe", "all", "force", "entity-default", "help", "version")
-                .flags(options(DEFAULTS))
-                .arguments(SERVER, CONTROLLER, ZOOKEEPER, "command-config", "zk-tls-config-file")
-                .arguments("entity-type", "entity-name", "add-config", "add-config-file", "delete-config")
-                .arguments(options(SHORTCUTS));
-    }
+    @Heading("Which entity")
+    @Option(
+            names = "--entity-type",
+            paramLabel = "TYPE",
+            description =
+                    "topics, brokers, broker-loggers, users, clients or ips. Give both users and clients for the quota of one user's client. client-metrics is refused: it needs KRaft.")
+    List<String> entityType = new ArrayList<>();
 
-    private static String[] options(List<Shortcut> shortcuts) {
-        return shortcuts.stream().map(Shortcut::option).toArray(String[]::new);
-    }
+    @Option(
+            names = "--entity-name",
+            paramLabel = "NAME",
+            description =
+                    "A topic, broker id, user, client id or IP address. Repeatable: the first name belongs to the first type. Default for --describe: all entities of the type.")
+    List<String> entityName = new ArrayList<>();
 
-    void parse(String[] args) {
-        words = PastedDashes.understand(args);
-        options.parse(args);
-    }
+    @Option(
+            names = "--entity-default",
+            description =
+                    "In the place of a name: the fallback for all brokers, users, clients or addresses. Repeatable.")
+    boolean entityDefault;
 
-    Options given() {
-        return options;
+    @Heading("Short forms, instead of the --entity options")
+    @Option(names = "--topic", paramLabel = "NAME", description = "A topic.")
+    String topic;
+
+    @Option(names = "--broker", paramLabel = "ID", description = "A broker.")
+    String broker;
+
+    @Option(names = "--broker-logger", paramLabel = "ID", description = "The levels of a broker's loggers.")
+    String brokerLogger;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "A user's quotas and SCRAM passwords.")
+    String user;
+
+    @Option(names = "--client", paramLabel = "ID", description = "The quotas of a client id.")
+    String client;
+
+    @Option(names = "--ip", paramLabel = "ADDRESS", description = "The quota of new connections from an address.")
+    String ip;
+
+    @Option(names = "--broker-defaults", description = "The fallback for all brokers.")
+    boolean brokerDefaults;
+
+    @Option(names = "--user-defaults", description = "The fallback for all users.")
+    boolean userDefaults;
+
+    @Option(names = "--client-defaults", description = "The fallback for all client ids.")
+    boolean clientDefaults;
+
+    @Option(names = "--ip-defaults", description = "The fallback for all addresses.")
+    boolean ipDefaults;
+
+    @Heading("For --describe")
+    @Option(names = "--all", description = "Also print the settings that a topic or broker inherits.")
+    boolean all;
+
+    @Heading("For --alter")
+    @Option(
+            names = "--add-config",
+            paramLabel = "KEY=VALUE,...",
+            description =
+                    "Settings to set. Put a value with commas or equals signs in brackets: cleanup.policy=[compact,delete].")
+    String addConfig;
+
+    @Option(
+            names = "--add-config-file",
+            paramLabel = "FILE",
+            description =
+                    "Instead of --add-config: a properties file with the settings. It keeps passwords off the command line.")
+    String addConfigFile;
+
+    @Option(
+            names = "--delete-config",
+            paramLabel = "KEY,...",
+            description = "Settings to remove, so that their defaults apply again. Repeatable.")
+    List<String> deleteConfig = new ArrayList<>();
+
+    @Heading("For old or KRaft scripts")
+    @Option(names = "--bootstrap-controller", paramLabel = "HOST:PORT", description = "Refused: it needs KRaft.")
+    String bootstrapController;
+
+    @Option(names = "--force", description = "No effect: the command never asks.")
+    boolean force;
+
+    @Heading("Through ZooKeeper (deprecated)")
+    @Option(
+            names = "--zookeeper",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Use ZooKeeper instead of a broker. Only for SCRAM passwords and the settings of stopped brokers.")
+    String zooKeeper;
+
+    @Option(
+            names = "--zk-tls-config-file",
+            paramLabel = "FILE",
+            description = "A properties file with the zookeeper.ssl.* settings for TLS.")
+    String zooKeeperTlsFile;
+
+    /** An entity in a short form. Its name is empty for the type's default, and null if the option is absent. */
+    private record Shortcut(String type, String name) {}
+
+    /** The short forms on the command line, in the order in which Apache's command evaluates them. */
+    private List<Shortcut> shortcuts() {
+        return Stream.of(
+                        new Shortcut(TOPICS, topic),
+                        new Shortcut(CLIENTS, client),
+                        new Shortcut(USERS, user),
+                        new Shortcut(BROKERS, broker),
+                        new Shortcut(BROKER_LOGGERS, brokerLogger),
+                        new Shortcut(IPS, ip),
+                        new Shortcut(CLIENTS, clientDefaults ? "" : null),
+                        new Shortcut(USERS, userDefaults ? "" : null),
+                        new Shortcut(BROKERS, brokerDefaults ? "" : null),
+                        new Shortcut(IPS, ipDefaults ? "" : null))
+                .filter(shortcut -> shortcut.name() != null)
+                .toList();
     }
 
     /** The entity types of the command: one type, or users and clients together. */
     List<String> entityTypes() {
-        List<String> types = new ArrayList<>(options.values("entity-type"));
-        SHORTCUTS.forEach(shortcut -> addIfGiven(shortcut, shortcut.type(), types));
-        DEFAULTS.forEach(shortcut -> addIfGiven(shortcut, shortcut.type(), types));
+        List<String> types = new ArrayList<>(entityType);
+        shortcuts().forEach(shortcut -> types.add(shortcut.type()));
         return types;
     }
 
-    private void addIfGiven(Shortcut shortcut, String value, List<String> values) {
-        if (options.has(shortcut.option())) {
-            values.add(value);
-        }
-    }
-
     /** The names in the order of the command line, the empty one for a default. */
-    List<String> entityNames() {
+    List<String> entityNames(GivenOptions given) {
         List<String> names = new ArrayList<>();
-        int next = 0;
-        List<String> given = options.values("entity-name");
-        for (String word : words) {
-            if (isOption(word, "entity-default")) {
+        Iterator<String> named = entityName.iterator();
+        for (String word : given.words()) {
+            if (word.equals("--entity-default")) {
                 names.add("");
-            } else if (isOption(word, "entity-name") && next < given.size()) {
-                names.add(given.get(next++));
+            } else if ((word.equals("--entity-name") || word.startsWith("--entity-name=")) && named.hasNext()) {
+                names.add(named.next());
             }
         }
-        for (Shortcut shortcut : SHORTCUTS) {
-            if (options.has(shortcut.option())) {
-                names.add(options.value(shortcut.option()));
-            }
-        }
-        DEFAULTS.forEach(shortcut -> addIfGiven(shortcut, "", names));
+        shortcuts().forEach(shortcut -> names.add(shortcut.name()));
         return names;
     }
 
-    private static boolean isOption(String word, String name) {
-        int equals = word.indexOf('=');
-        String option = equals < 0 ? word : word.substring(0, equals);
-        return option.equals("--" + name) || option.equals("-" + name);
-    }
-
-    /**
-     * @throws UsageException when the options do not go together and Apache's command then explains all of them
-     * @throws IllegalArgumentException when they do not go together otherwise
-     */
-    void check() {
-        boolean alter = options.has("alter");
-        if (alter == options.has("describe")) {
+    /** @throws UsageException when the options do not go together */
+    void check(GivenOptions given) {
+        if (alter == describe) {
             throw new UsageException("Command must include exactly one action: --describe, --alter");
         }
-        for (String change : List.of("add-config", "delete-config")) {
-            if (!alter && options.has(change)) {
-                throw new UsageException("Option \"[describe]\" can't be used with option \"[" + change + "]\"");
-            }
-        }
+        given.exclude("describe", "add-config", "delete-config");
         List<String> types = entityTypes();
+        if (types.isEmpty()) {
+            throw new UsageException("At least one entity type must be specified");
+        }
+        checkServers(given);
         checkTypes(types);
-        List<String> names = entityNames();
-        checkServers();
-        checkNames(types, names);
+        List<String> names = entityNames(given);
+        checkNames(types.get(0), names);
         if (alter) {
             checkChanges(types, names);
         } else if (types.contains(BROKER_LOGGERS) && names.stream().allMatch(String::isEmpty)) {
-            throw new IllegalArgumentException("an entity name must be specified with --describe of " + join(types));
+            throw new UsageException("an entity name must be specified with --describe of " + join(types));
+        } else if (zooKeeper != null && types.contains(BROKERS) && names.isEmpty()) {
+            throw new UsageException("--entity-name or --entity-default is required for brokers with --zookeeper");
         }
     }
 
@@ -146,78 +217,58 @@ final class ConfigCommandOptions {
             }
         }
         if (!duplicates.isEmpty()) {
-            throw new IllegalArgumentException("Duplicate entity type(s) specified: " + join(duplicates));
+            throw HiddenArguments.mistake("Duplicate entity type(s) specified: " + join(duplicates));
         }
-        boolean brokers = options.has(SERVER) || options.has(CONTROLLER);
-        List<String> allowed = brokers ? TYPES_OF_BROKERS : TYPES_OF_ZOOKEEPER;
+        List<String> allowed = zooKeeper == null ? TYPES_OF_BROKERS : TYPES_OF_ZOOKEEPER;
         for (String type : types) {
             if (!allowed.contains(type)) {
-                throw new IllegalArgumentException("Invalid entity type " + type + ", the entity type must be one of "
-                        + String.join(", ", allowed) + " with a "
-                        + (brokers ? "--bootstrap-server or --bootstrap-controller" : "--zookeeper") + " argument");
+                throw HiddenArguments.mistake("Invalid entity type " + type + ", the entity type must be one of "
+                        + String.join(", ", allowed) + (zooKeeper == null ? "" : " with a --zookeeper argument"));
             }
         }
-        if (types.isEmpty()) {
-            throw new IllegalArgumentException("At least one entity type must be specified");
-        }
         if (types.size() > 1 && !seen.equals(Set.of(USERS, CLIENTS))) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "Only '" + USERS + "' and '" + CLIENTS + "' entity types may be specified together");
         }
-        boolean generic = options.has("entity-name") || options.has("entity-type") || options.has("entity-default");
-        boolean specific = isAnyGiven(SHORTCUTS) || isAnyGiven(DEFAULTS);
-        if (generic && specific) {
-            throw new IllegalArgumentException(
+        if ((!entityName.isEmpty() || !entityType.isEmpty() || entityDefault)
+                && !shortcuts().isEmpty()) {
+            throw new UsageException(
                     "--entity-{type,name,default} should not be used in conjunction with specific entity flags");
         }
     }
 
-    private boolean isAnyGiven(List<Shortcut> shortcuts) {
-        return shortcuts.stream().anyMatch(shortcut -> options.has(shortcut.option()));
-    }
-
-    private void checkServers() {
-        int connections = 0;
-        for (String option : List.of(SERVER, CONTROLLER, ZOOKEEPER)) {
-            connections += options.has(option) ? 1 : 0;
-        }
+    private void checkServers(GivenOptions given) {
+        int connections = given.among("bootstrap-server", "bootstrap-controller", "zookeeper")
+                .size();
         // The misspelt name is Apache's.
         if (connections == 0) {
-            throw new IllegalArgumentException("One of the required --bootstrap-server, --boostrap-controller, or "
+            throw new UsageException("One of the required --bootstrap-server, --boostrap-controller, or "
                     + "--zookeeper arguments must be specified");
         }
         if (connections > 1) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "Only one of --bootstrap-server, --boostrap-controller, and --zookeeper can be specified");
         }
-        if (options.has("all") && options.has(ZOOKEEPER)) {
-            throw new IllegalArgumentException("--bootstrap-server must be specified for --all");
+        if (all && zooKeeper != null) {
+            throw new UsageException("--bootstrap-server must be specified for --all");
         }
-        if (options.has("zk-tls-config-file") && !options.has(ZOOKEEPER)) {
-            throw new IllegalArgumentException(
-                    "Only the --zookeeper option can be used with the --zk-tls-config-file option.");
+        if (zooKeeperTlsFile != null && zooKeeper == null) {
+            throw new UsageException("Only the --zookeeper option can be used with the --zk-tls-config-file option.");
         }
     }
 
-    private void checkNames(List<String> types, List<String> names) {
-        if (names.stream().allMatch(String::isEmpty)) {
+    private void checkNames(String type, List<String> names) {
+        boolean ofBrokers = type.equals(BROKERS) || type.equals(BROKER_LOGGERS);
+        String name = names.stream().filter(each -> !each.isEmpty()).findFirst().orElse(null);
+        if (name == null || !(ofBrokers || type.equals(IPS))) {
             return;
         }
-        if (types.contains(BROKERS) || types.contains(BROKER_LOGGERS)) {
-            for (String option : List.of("entity-name", "broker", "broker-logger")) {
-                if (options.has(option) && !isInteger(options.value(option))) {
-                    throw new IllegalArgumentException("The entity name for " + types.get(0)
-                            + " must be a valid integer broker id, but it is: " + options.value(option));
-                }
-            }
+        if (entityName.size() > 1) {
+            throw new UsageException("Found multiple arguments for option entity-name, but you asked for only one");
         }
-        if (types.contains(IPS)) {
-            for (String option : List.of("entity-name", "ip")) {
-                if (options.has(option) && !isHost(options.value(option))) {
-                    throw new IllegalArgumentException("The entity name for " + types.get(0)
-                            + " must be a valid IP or resolvable host, but it is: " + options.value(option));
-                }
-            }
+        if (ofBrokers ? !isInteger(name) : !isHost(name)) {
+            throw HiddenArguments.mistake("The entity name for " + type + " must be a valid "
+                    + (ofBrokers ? "integer broker id" : "IP or resolvable host") + ", but it is: " + name);
         }
     }
 
@@ -243,18 +294,21 @@ final class ConfigCommandOptions {
         boolean withDefault =
                 types.contains(USERS) || types.contains(CLIENTS) || types.contains(BROKERS) || types.contains(IPS);
         if (withDefault && names.isEmpty()) {
-            throw new IllegalArgumentException("an entity-name or default entity must be specified with --alter of "
+            throw new UsageException("an entity-name or default entity must be specified with --alter of "
                     + "users, clients, brokers or ips");
         }
         if (!withDefault && !named) {
-            throw new IllegalArgumentException("an entity name must be specified with --alter of " + join(types));
+            throw new UsageException("an entity name must be specified with --alter of " + join(types));
         }
-        if (options.has("add-config") && options.has("add-config-file")) {
-            throw new IllegalArgumentException("Only one of --add-config or --add-config-file must be specified");
+        if (addConfig != null && addConfigFile != null) {
+            throw new UsageException("Only one of --add-config or --add-config-file must be specified");
         }
-        if (!options.has("add-config") && !options.has("add-config-file") && !options.has("delete-config")) {
-            throw new IllegalArgumentException("At least one of --add-config, --add-config-file, or --delete-config "
+        if (addConfig == null && addConfigFile == null && deleteConfig.isEmpty()) {
+            throw new UsageException("At least one of --add-config, --add-config-file, or --delete-config "
                     + "must be specified with --alter");
+        }
+        if (names.size() != types.size()) {
+            throw new UsageException("An entity name must be specified for every entity type");
         }
     }
 

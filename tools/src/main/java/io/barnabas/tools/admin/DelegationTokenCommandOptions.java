@@ -1,91 +1,127 @@
 package io.barnabas.tools.admin;
 
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import io.barnabas.tools.SharedHelp;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import picocli.CommandLine.Option;
 
-/** Defines and validates the options of {@code kafka-delegation-tokens.sh}. */
+/** The options of {@code kafka-delegation-tokens.sh}. */
 final class DelegationTokenCommandOptions {
-    static final String SERVER = "bootstrap-server";
-    static final String CONFIG = "command-config";
-    static final String CREATE = "create";
-    static final String RENEW = "renew";
-    static final String EXPIRE = "expire";
-    static final String DESCRIBE = "describe";
-    static final String HMAC = "hmac";
-    static final String OWNER = "owner-principal";
-    static final String RENEWER = "renewer-principal";
-    static final String MAX_LIFE_TIME = "max-life-time-period";
-    static final String RENEW_TIME = "renew-time-period";
-    static final String EXPIRY_TIME = "expiry-time-period";
+    @Heading("Actions (choose one)")
+    @Option(
+            names = "--create",
+            description = "Create a token, and print its id and HMAC. Needs --max-life-time-period.")
+    boolean create;
 
-    private final Options options = model();
+    @Option(names = "--describe", description = "Print the tokens of the owners in --owner-principal.")
+    boolean describe;
 
-    static Options model() {
-        return new Options("kafka-delegation-tokens")
-                .flags(CREATE, RENEW, EXPIRE, DESCRIBE, "help", "version")
-                .arguments(SERVER, CONFIG, HMAC, MAX_LIFE_TIME, RENEW_TIME, EXPIRY_TIME)
-                .optionalArgument(OWNER, "")
-                .optionalArgument(RENEWER, "");
-    }
+    @Option(names = "--renew", description = "Extend a token. Needs --hmac and --renew-time-period.")
+    boolean renew;
 
-    Options given() {
-        return options;
-    }
+    @Option(names = "--expire", description = "End a token. Needs --hmac and --expiry-time-period.")
+    boolean expire;
+
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description =
+                    "A properties file with client settings that log in with SASL or a TLS certificate. Required.")
+    String commandConfig;
+
+    @Heading("For --create and --describe")
+    @Option(
+            names = "--owner-principal",
+            paramLabel = "TYPE:NAME",
+            arity = "0..1",
+            description =
+                    "An owner, such as User:alice. Repeatable for --describe. Default for --create: the user who logs in.")
+    List<String> owners = new ArrayList<>();
+
+    @Option(
+            names = "--renewer-principal",
+            paramLabel = "TYPE:NAME",
+            arity = "0..1",
+            description = "A user who may renew the new token, besides its owner. Repeatable.")
+    List<String> renewers = new ArrayList<>();
+
+    @Option(
+            names = "--max-life-time-period",
+            paramLabel = "MS",
+            description =
+                    "The age at which the new token ends even if it is renewed. -1 means the broker's delegation.token.max.lifetime.ms.")
+    long maxLifetimeMs;
+
+    @Heading("For --renew and --expire")
+    @Option(
+            names = "--hmac",
+            paramLabel = "BASE64",
+            description = "The token's secret, as --create and --describe print it.")
+    String hmac;
+
+    @Option(
+            names = "--renew-time-period",
+            paramLabel = "MS",
+            description =
+                    "How long from now the renewed token is valid. -1 means the broker's delegation.token.expiry.time.ms.")
+    long renewPeriodMs;
+
+    @Option(
+            names = "--expiry-time-period",
+            paramLabel = "MS",
+            description = "How long from now until the token expires. -1 deletes it at once.")
+    long expiryPeriodMs;
 
     /** @throws UsageException if an option is missing, or options do not go together */
-    void check() {
-        if (List.of(CREATE, RENEW, EXPIRE, DESCRIBE).stream()
-                        .filter(options::has)
-                        .count()
-                != 1) {
+    void check(GivenOptions given) {
+        if (given.among("create", "renew", "expire", "describe").size() != 1) {
             throw new UsageException(
                     "Command must include exactly one action: --create, --renew, --expire or --describe");
         }
-        require(SERVER, CONFIG);
-        if (options.has(CREATE)) {
-            require(MAX_LIFE_TIME);
-            refuse(CREATE, HMAC, RENEW_TIME, EXPIRY_TIME);
-        } else if (options.has(RENEW)) {
-            require(HMAC, RENEW_TIME);
-            refuse(RENEW, RENEWER, MAX_LIFE_TIME, EXPIRY_TIME, OWNER);
-        } else if (options.has(EXPIRE)) {
-            require(HMAC, EXPIRY_TIME);
-            refuse(EXPIRE, MAX_LIFE_TIME, RENEW_TIME, OWNER);
-        } else {
-            refuse(DESCRIBE, RENEW_TIME, MAX_LIFE_TIME, HMAC, EXPIRY_TIME);
+        given.require("bootstrap-server", "command-config");
+        if (create) {
+            given.require("max-life-time-period");
+        } else if (renew) {
+            given.require("hmac", "renew-time-period");
+        } else if (expire) {
+            given.require("hmac", "expiry-time-period");
         }
+        given.exclude("create", "hmac", "renew-time-period", "expiry-time-period");
+        given.exclude("renew", "renewer-principal", "max-life-time-period", "expiry-time-period", "owner-principal");
+        given.exclude("expire", "max-life-time-period", "renew-time-period", "owner-principal");
+        given.exclude("describe", "renew-time-period", "max-life-time-period", "hmac", "expiry-time-period");
     }
 
-    private void require(String... required) {
-        for (String option : required) {
-            if (!options.has(option)) {
-                throw new UsageException("Missing required argument \"[" + option + "]\"");
-            }
-        }
-    }
-
-    private void refuse(String action, String... refused) {
-        for (String option : refused) {
-            if (options.has(option)) {
-                throw new UsageException("Option \"[" + action + "]\" can't be used with option \"[" + option + "]\"");
-            }
+    /** @throws UsageException if it is not Base64; the message does not contain the secret */
+    byte[] hmacBytes() {
+        try {
+            return Base64.getDecoder().decode(hmac);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("The argument of --hmac is not Base64", "copy the column HMAC of --describe.");
         }
     }
 
     /**
-     * The principals that an option names.
+     * The principals among the arguments of an option, which may be empty.
      *
-     * @throws IllegalArgumentException if one has no type
+     * @throws UsageException if one has no type
      */
-    List<String> principals(String option) {
-        List<String> principals = options.values(option).stream()
+    static List<String> principals(List<String> arguments) {
+        List<String> principals = arguments.stream()
                 .map(String::trim)
                 .filter(principal -> !principal.isEmpty())
                 .toList();
         for (String principal : principals) {
             if (principal.indexOf(':') < 0) {
-                throw new IllegalArgumentException(
+                throw new UsageException(
                         "expected a string in format principalType:principalName but got " + principal);
             }
         }

@@ -1,5 +1,7 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
@@ -7,9 +9,8 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.HashMap;
@@ -20,25 +21,46 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-delete-records.sh}: deletes the records before given offsets. */
+@Command(
+        name = "kafka-delete-records.sh",
+        description = "Deletes the oldest records of partitions, up to an offset. This cannot be undone.",
+        footer = {
+            "# Write five records to try it on",
+            "seq 5 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic clicks",
+            "# Delete the records at the offsets 0 and 1",
+            "echo '{\"partitions\":[{\"topic\":\"clicks\",\"partition\":0,\"offset\":2}]}' > offsets.json && kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file offsets.json",
+            "# Empty the partition",
+            "echo '{\"partitions\":[{\"topic\":\"clicks\",\"partition\":0,\"offset\":-1}]}' > offsets.json && kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file offsets.json"
+        })
 public final class DeleteRecordsCommand extends AdminTool {
-    private static final String PURPOSE =
-            "This tool helps to delete records of the given partitions down to the specified offset.";
     private static final String HANDLER = "org.apache.kafka.clients.admin.internals.DeleteRecordsHandler";
-    private static final String BOOTSTRAP = "bootstrap-server";
-    private static final String FILE = "offset-json-file";
 
-    private final Options options = model();
+    @Heading("What to delete")
+    @Option(
+            names = "--offset-json-file",
+            paramLabel = "FILE",
+            required = true,
+            description =
+                    "A JSON file with the first offset to keep in each partition, as in the examples. The offset -1 deletes all replicated records. Required.")
+    String offsetFile;
+
+    @Heading("Connection")
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
 
     DeleteRecordsCommand(PrintStream out, PrintStream err) {
-        super("kafka-delete-records", out, err);
-    }
-
-    static Options model() {
-        return new Options("kafka-delete-records")
-                .flags("help", "version")
-                .arguments(BOOTSTRAP, FILE, "command-config");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -46,29 +68,16 @@ public final class DeleteRecordsCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            for (String required : List.of(BOOTSTRAP, FILE)) {
-                if (!options.has(required)) {
-                    throw new UsageException("Missing required argument \"[" + required + "]\"");
-                }
-            }
-            try (Admin admin = connect(options.value(BOOTSTRAP), options.value("command-config"), null)) {
-                delete(admin, OffsetsFile.parse(content(options.value(FILE))));
-            }
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failed("", e);
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        try (Admin admin = connect(bootstrapServer, commandConfig, null)) {
+            delete(admin, OffsetsFile.parse(content(offsetFile)));
         }
+        return SUCCESS;
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        return failed("", failure);
     }
 
     private void delete(Admin admin, Map<TopicPartition, List<Long>> offsets)

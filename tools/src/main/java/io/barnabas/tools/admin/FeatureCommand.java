@@ -1,5 +1,8 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
@@ -7,37 +10,55 @@ import io.barnabas.clients.admin.FeatureMetadata;
 import io.barnabas.clients.admin.FeatureMetadata.LevelRange;
 import io.barnabas.clients.admin.FeatureUpdate;
 import io.barnabas.common.MetadataVersion;
-import io.barnabas.tools.ArgumentParser;
-import io.barnabas.tools.ArgumentParser.Arguments;
-import io.barnabas.tools.ArgumentParser.Type;
-import io.barnabas.tools.TerseException;
+import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code kafka-features.sh}: the features that the brokers of a cluster have agreed to use (KIP-584). */
-public final class FeatureCommand extends SubcommandTool {
-    private static final String NAME = "kafka-features";
-    private static final String BOOTSTRAP = "bootstrap-server";
-    private static final String CONTROLLER = "bootstrap-controller";
-    private static final String CONFIG = "command-config";
-    private static final String METADATA = "metadata";
-    private static final String FEATURE = "feature";
-    private static final String UNSAFE = "unsafe";
-    private static final String DRY_RUN = "dry-run";
-    private static final String DESCRIBE = "describe";
-    private static final String UPGRADE = "upgrade";
-    private static final String DOWNGRADE = "downgrade";
-    private static final String DISABLE = "disable";
-
+@Command(
+        name = "kafka-features.sh",
+        description =
+                "Shows and changes the levels of a cluster's features. A cluster with ZooKeeper has no such features, so it lists none and refuses every change.",
+        subcommands = {
+            FeatureCommand.Describe.class,
+            FeatureCommand.Upgrade.class,
+            FeatureCommand.Downgrade.class,
+            FeatureCommand.Disable.class
+        },
+        footer = {
+            "# List the features and their levels",
+            "kafka-features.sh --bootstrap-server localhost:9092 describe",
+            "# The same through a listener that requires a login",
+            "kafka-features.sh --bootstrap-server localhost:9093 --command-config client.properties describe"
+        })
+public final class FeatureCommand extends AdminTool {
     private static final String METADATA_FEATURE = "metadata.version";
 
+    @Heading("Connection (before the command)")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Option(
+            names = "--bootstrap-controller",
+            paramLabel = "HOST:PORT",
+            description = "Refused: a cluster with ZooKeeper has no KRaft controllers.")
+    String bootstrapController;
+
     FeatureCommand(PrintStream out, PrintStream err) {
-        super(NAME, NAME, List.of(DESCRIBE, UPGRADE, DOWNGRADE, DISABLE), out, err);
+        super(Syntax.ARGPARSE, out, err);
     }
 
     public static void main(String[] args) {
@@ -45,64 +66,134 @@ public final class FeatureCommand extends SubcommandTool {
     }
 
     @Override
-    protected ArgumentParser options() {
-        return new ArgumentParser()
-                .options(Type.STRING, CONFIG, BOOTSTRAP, CONTROLLER)
-                .oneOf(BOOTSTRAP, CONTROLLER);
-    }
-
-    @Override
-    protected ArgumentParser options(String command) {
-        ArgumentParser parser = new ArgumentParser();
-        return switch (command) {
-            case DESCRIBE -> parser;
-            case UPGRADE ->
-                parser.options(Type.STRING, METADATA)
-                        .options(Type.REPEATED, FEATURE)
-                        .options(Type.FLAG, DRY_RUN);
-            case DOWNGRADE ->
-                parser.options(Type.STRING, METADATA)
-                        .options(Type.REPEATED, FEATURE)
-                        .options(Type.FLAG, UNSAFE, DRY_RUN);
-            default -> parser.options(Type.REPEATED, FEATURE).options(Type.FLAG, UNSAFE, DRY_RUN);
-        };
-    }
-
-    @Override
-    protected int run(String command, Arguments common, Arguments arguments) {
-        if (common.has(CONTROLLER)) {
-            return refuseControllers();
-        }
-        try (Admin admin = connect(common.string(BOOTSTRAP, null), common.string(CONFIG, null), null)) {
-            if (command.equals(DESCRIBE)) {
-                describe(admin.describeFeatures(CallOptions.DEFAULT).get());
-                return SUCCESS;
-            }
-            return update(admin, command, arguments);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        } catch (ExecutionException e) {
-            return failed(e.getCause());
-        } catch (IOException | TerseException | IllegalArgumentException e) {
-            err.println(e.getMessage());
-            return FAILURE;
-        } catch (RuntimeException e) {
-            err.println(isAboutServers(e) ? "Failed to create new KafkaAdminClient" : e.getMessage());
-            hint(e);
-            return FAILURE;
-        }
-    }
-
-    private int failed(Throwable failure) {
-        if (failure instanceof BootstrapException unreachable) {
-            err.println(unreachable.getMessage());
-            advise(unreachable);
+    protected int failed(Exception failure) {
+        Throwable cause = unwrap(failure);
+        if (isAboutServers(failure)) {
+            err.println("Failed to create new KafkaAdminClient");
         } else {
-            err.println(kafkaText(failure));
-            hint(failure);
+            err.println(
+                    cause == failure || cause instanceof BootstrapException ? cause.getMessage() : kafkaText(cause));
         }
+        hint(cause);
         return FAILURE;
+    }
+
+    /** A subcommand, which uses the connection that the options before it describe. */
+    abstract static class Subcommand implements Callable<Integer> {
+        @ParentCommand
+        FeatureCommand tool;
+
+        /** Sends the request, prints the result and returns the exit code. */
+        abstract int ask(Admin admin) throws ExecutionException, InterruptedException;
+
+        @Override
+        public Integer call() throws IOException, ExecutionException, InterruptedException {
+            tool.given().exclude("bootstrap-server", "bootstrap-controller");
+            if (tool.bootstrapController != null) {
+                return tool.refuseControllers();
+            }
+            tool.given().require("bootstrap-server");
+            try (Admin admin = connect(tool.bootstrapServer, tool.commandConfig, null)) {
+                return ask(admin);
+            } catch (IllegalArgumentException e) {
+                // The client checks names and levels before it sends them.
+                throw new UsageException(e.getMessage());
+            }
+        }
+    }
+
+    @Command(
+            name = "describe",
+            description = "Prints the supported levels and the current level of each feature.",
+            footer = {"# Count the features", "kafka-features.sh --bootstrap-server localhost:9092 describe | wc -l"})
+    static final class Describe extends Subcommand {
+        @Override
+        int ask(Admin admin) throws ExecutionException, InterruptedException {
+            tool.describe(admin.describeFeatures(CallOptions.DEFAULT).get());
+            return SUCCESS;
+        }
+    }
+
+    abstract static class Change extends Subcommand {
+        @Option(names = "--dry-run", description = "Only ask whether the cluster would accept the change.")
+        boolean dryRun;
+    }
+
+    @Command(
+            name = "upgrade",
+            description = "Raises the levels of features.",
+            footer = {
+                "# Ask whether the cluster can move to the metadata of release 3.9",
+                "kafka-features.sh --bootstrap-server localhost:9092 upgrade --metadata 3.9 --dry-run"
+            })
+    static final class Upgrade extends Change {
+        @Option(
+                names = "--feature",
+                paramLabel = "NAME=LEVEL",
+                description = "A feature and its new level. Repeatable.")
+        List<String> features = new ArrayList<>();
+
+        @Option(
+                names = "--metadata",
+                paramLabel = "VERSION",
+                description = "The new metadata.version, such as 3.9 or 3.7-IV4.")
+        String metadata;
+
+        @Override
+        int ask(Admin admin) throws ExecutionException, InterruptedException {
+            return tool.update(admin, "upgrade", updates(metadata, features, FeatureUpdate.Type.UPGRADE), dryRun);
+        }
+    }
+
+    @Command(
+            name = "downgrade",
+            description = "Lowers the levels of features.",
+            footer = {
+                "# Ask whether the cluster can return to the metadata of release 3.8",
+                "kafka-features.sh --bootstrap-server localhost:9092 downgrade --metadata 3.8 --dry-run"
+            })
+    static final class Downgrade extends Change {
+        @Option(
+                names = "--feature",
+                paramLabel = "NAME=LEVEL",
+                description = "A feature and its new level. Repeatable.")
+        List<String> features = new ArrayList<>();
+
+        @Option(
+                names = "--metadata",
+                paramLabel = "VERSION",
+                description = "The new metadata.version, such as 3.9 or 3.7-IV4.")
+        String metadata;
+
+        @Option(names = "--unsafe", description = "Allow a change that loses metadata.")
+        boolean unsafe;
+
+        @Override
+        int ask(Admin admin) throws ExecutionException, InterruptedException {
+            return tool.update(admin, "downgrade", updates(metadata, features, downgrade(unsafe)), dryRun);
+        }
+    }
+
+    @Command(
+            name = "disable",
+            description = "Turns features off, which sets their level to 0.",
+            footer = {
+                "# Ask whether a feature can be turned off",
+                "kafka-features.sh --bootstrap-server localhost:9092 disable --feature kraft.version --dry-run"
+            })
+    static final class Disable extends Change {
+        @Option(names = "--feature", paramLabel = "NAME", description = "A feature to turn off. Required. Repeatable.")
+        List<String> features = new ArrayList<>();
+
+        @Option(names = "--unsafe", description = "Allow a change that loses metadata.")
+        boolean unsafe;
+
+        @Override
+        int ask(Admin admin) throws ExecutionException, InterruptedException {
+            Map<String, FeatureUpdate> updates = new TreeMap<>();
+            features.forEach(feature -> add(updates, feature, new FeatureUpdate((short) 0, downgrade(unsafe))));
+            return tool.update(admin, "disable", updates, dryRun);
+        }
     }
 
     private void describe(FeatureMetadata features) {
@@ -129,16 +220,17 @@ public final class FeatureCommand extends SubcommandTool {
         return "UNKNOWN [" + level + "]";
     }
 
-    private int update(Admin admin, String command, Arguments arguments)
+    private int update(Admin admin, String command, Map<String, FeatureUpdate> updates, boolean dryRun)
             throws ExecutionException, InterruptedException {
-        Map<String, FeatureUpdate> updates = updates(command, arguments);
-        boolean dryRun = arguments.has(DRY_RUN);
+        if (updates.isEmpty()) {
+            throw new UsageException("You must specify at least one feature to " + command);
+        }
         Map<String, CompletableFuture<Void>> outcomes = admin.updateFeatures(updates, dryRun);
         int failures = 0;
         for (Map.Entry<String, FeatureUpdate> update : updates.entrySet()) {
             String feature = update.getKey();
             String level =
-                    command.equals(DISABLE) ? "." : " to " + update.getValue().level() + ".";
+                    command.equals("disable") ? "." : " to " + update.getValue().level() + ".";
             try {
                 outcomes.get(feature).get();
                 out.println(feature + (dryRun ? " can be " : " was ") + command + "d" + level);
@@ -157,35 +249,41 @@ public final class FeatureCommand extends SubcommandTool {
         return failures > 0 ? FAILURE : SUCCESS;
     }
 
-    /** The requested updates by feature. */
-    private static Map<String, FeatureUpdate> updates(String command, Arguments arguments) {
-        FeatureUpdate.Type type = FeatureUpdate.Type.UPGRADE;
-        if (!command.equals(UPGRADE)) {
-            type = arguments.has(UNSAFE) ? FeatureUpdate.Type.UNSAFE_DOWNGRADE : FeatureUpdate.Type.SAFE_DOWNGRADE;
-        }
+    private static FeatureUpdate.Type downgrade(boolean unsafe) {
+        return unsafe ? FeatureUpdate.Type.UNSAFE_DOWNGRADE : FeatureUpdate.Type.SAFE_DOWNGRADE;
+    }
+
+    /**
+     * The requested updates by feature.
+     *
+     * @param metadata the new metadata version, or null
+     * @param features texts of the form {@code name=level}
+     */
+    private static Map<String, FeatureUpdate> updates(String metadata, List<String> features, FeatureUpdate.Type type) {
         Map<String, FeatureUpdate> updates = new TreeMap<>();
-        if (arguments.has(METADATA)) {
-            updates.put(METADATA_FEATURE, new FeatureUpdate(metadataLevel(arguments.string(METADATA, null)), type));
+        if (metadata != null) {
+            updates.put(METADATA_FEATURE, new FeatureUpdate(metadataLevel(metadata), type));
         }
-        for (String given : arguments.strings(FEATURE)) {
+        for (String given : features) {
             int equals = given.indexOf('=');
-            String feature = command.equals(DISABLE) || equals < 0 ? given : given.substring(0, equals);
-            short level = command.equals(DISABLE) ? 0 : level(given, equals);
-            if (updates.put(feature, new FeatureUpdate(level, type)) != null) {
-                throw new TerseException("Feature " + feature + " was specified more than once.");
-            }
-        }
-        if (updates.isEmpty()) {
-            throw new TerseException("You must specify at least one feature to " + command);
+            FeatureUpdate update = new FeatureUpdate(level(given, equals), type);
+            add(updates, given.substring(0, equals), update);
         }
         return updates;
+    }
+
+    private static void add(Map<String, FeatureUpdate> updates, String feature, FeatureUpdate update) {
+        if (updates.put(feature, update) != null) {
+            throw new UsageException("Feature " + feature + " was specified more than once.");
+        }
     }
 
     private static short metadataLevel(String text) {
         return MetadataVersion.parse(text)
                 .map(MetadataVersion::featureLevel)
-                .orElseThrow(() -> new TerseException("Unsupported metadata.version " + text
-                        + ". Supported metadata.version are " + String.join(", ", supportedMetadataVersions())));
+                .orElseThrow(() -> new UsageException(
+                        "Unsupported metadata.version " + text + ".",
+                        "choose one of " + String.join(", ", supportedMetadataVersions()) + "."));
     }
 
     private static List<String> supportedMetadataVersions() {
@@ -198,13 +296,13 @@ public final class FeatureCommand extends SubcommandTool {
 
     private static short level(String given, int equals) {
         if (equals < 0) {
-            throw new TerseException("Can't parse feature=level string " + given + ": equals sign not found.");
+            throw new UsageException("Can't parse feature=level string " + given + ": equals sign not found.");
         }
         String level = given.substring(equals + 1);
         try {
             return Short.parseShort(level);
         } catch (NumberFormatException e) {
-            throw new TerseException(
+            throw new UsageException(
                     "Can't parse feature=level string " + given + ": unable to parse " + level + " as a short.");
         }
     }

@@ -1,5 +1,8 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.OffsetInfo;
@@ -9,10 +12,8 @@ import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.tools.Hints;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -23,31 +24,72 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-get-offsets.sh}: offsets of partitions, by position or time. */
+@Command(
+        name = "kafka-get-offsets.sh",
+        description = "Prints the offset of partitions at their end, their start or a time, as TOPIC:PARTITION:OFFSET.",
+        footer = {
+            "# Show where each partition of a topic ends",
+            "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders",
+            "# Show where the partitions 0 and 1 start",
+            "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic-partitions orders:0-2 --time earliest",
+            "# Find the first records since 1 January 2024, 00:00 UTC",
+            "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders --time 1704067200000"
+        })
 public final class GetOffsetShell extends AdminTool {
-    private static final String PURPOSE = "An interactive shell for getting topic-partition offsets.";
     private static final String ERROR = "Error occurred: ";
     private static final String CLIENT_ID = "GetOffsetShell";
     private static final String HANDLER = "org.apache.kafka.clients.admin.internals.ListOffsetsHandler";
-    private static final String BOOTSTRAP = "bootstrap-server";
-    private static final String BROKER_LIST = "broker-list";
-    private static final String TOPIC_PARTITIONS = "topic-partitions";
     /** The names of offsets that are not times, in the order of their numbers from -1 down. */
     private static final List<String> NAMES =
             List.of("latest", "earliest", "max-timestamp", "earliest-local", "latest-tiered");
 
-    private final Options options = model();
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Heading("Which partitions")
+    @Option(names = "--topic", paramLabel = "REGEX", description = "Topics whose whole name matches. Default: all.")
+    String topic;
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "NUMBERS",
+            description = "Numbers of partitions, separated by commas. Default: all.")
+    String partitionNumbers;
+
+    @Option(
+            names = "--topic-partitions",
+            paramLabel = "RULES",
+            description =
+                    "Instead of --topic and --partitions: rules separated by commas. A rule is REGEX, REGEX:NUMBER or REGEX:FROM-TO, where TO is excluded. A part that is left out matches all, as in :0 or orders:2-.")
+    String topicPartitions;
+
+    @Option(names = "--exclude-internal-topics", description = "Leave out internal topics such as __consumer_offsets.")
+    boolean excludeInternal;
+
+    @Heading("Which offset")
+    @Option(
+            names = "--time",
+            paramLabel = "TIME",
+            description =
+                    "latest (-1): the end. earliest (-2): the start. max-timestamp (-3): the record with the highest timestamp. earliest-local (-4): the start on the broker's disk. latest-tiered (-5): the end in remote storage. Or ms since 1970: the first record of that time or later. A partition without such an offset is left out. Default: ${DEFAULT-VALUE}.")
+    String time = "latest";
+
+    @Heading("For old scripts")
+    @Option(names = "--broker-list", paramLabel = "HOST:PORT", description = "The old name of --bootstrap-server.")
+    String brokerList;
+
     private Set<String> known = Set.of();
 
     GetOffsetShell(PrintStream out, PrintStream err) {
-        super("kafka-get-offsets", out, err);
-    }
-
-    static Options model() {
-        return new Options("kafka-get-offsets")
-                .flags("exclude-internal-topics", "help", "version")
-                .arguments(BOOTSTRAP, BROKER_LIST, TOPIC_PARTITIONS, "topic", "partitions", "time", "command-config");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -55,56 +97,20 @@ public final class GetOffsetShell extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            if (args.length == 0) {
-                return printUsage(PURPOSE);
-            }
-            options.parse(args);
-            if (options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            if (!options.has(BOOTSTRAP) && !options.has(BROKER_LIST)) {
-                throw new TerseException("Missing required option(s) [" + BOOTSTRAP + "]");
-            }
-            return getOffsets(servers());
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (TerseException e) {
-            err.println(ERROR + e.getMessage());
-            hint(e.hint() == null ? Hints.of(e) : e.hint());
-            return FAILURE;
-        } catch (OptionException e) {
-            if (!e.isAboutGrammar()) {
-                return failed(ERROR, e);
-            }
-            err.println(ERROR + e.getMessage());
-            hint(e);
-            return FAILURE;
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failed(ERROR, e);
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        String servers = bootstrapServer == null ? brokerList : bootstrapServer;
+        if (servers == null) {
+            throw new UsageException("Missing required option(s) [bootstrap-server]");
         }
-    }
-
-    private String servers() {
-        String servers = options.value(options.has(BOOTSTRAP) ? BOOTSTRAP : BROKER_LIST);
         checkAddresses(servers);
-        return servers;
-    }
-
-    private int getOffsets(String servers) throws ExecutionException, InterruptedException, IOException {
-        boolean byPatterns = options.has(TOPIC_PARTITIONS);
-        if (byPatterns && (options.has("topic") || options.has("partitions"))) {
-            throw new TerseException("--topic-partitions cannot be used with --topic or --partitions");
+        if (topicPartitions != null && (topic != null || partitionNumbers != null)) {
+            throw new UsageException("--topic-partitions cannot be used with --topic or --partitions");
         }
-        OffsetSpec spec = spec(options.value("time", "latest"));
-        PartitionFilter filter = byPatterns
-                ? PartitionFilter.ofPatterns(options.value(TOPIC_PARTITIONS))
-                : PartitionFilter.of(options.value("topic"), options.value("partitions"));
-        try (Admin admin = connect(servers, options.value("command-config"), CLIENT_ID)) {
+        OffsetSpec spec = spec();
+        PartitionFilter filter = topicPartitions != null
+                ? PartitionFilter.ofPatterns(topicPartitions)
+                : PartitionFilter.of(topic, partitionNumbers);
+        try (Admin admin = connect(servers, commandConfig, CLIENT_ID)) {
             List<TopicPartition> partitions = partitions(admin, filter);
             if (partitions.isEmpty()) {
                 throw new TerseException(
@@ -115,12 +121,21 @@ public final class GetOffsetShell extends AdminTool {
         return SUCCESS;
     }
 
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof TerseException) {
+            err.println(ERROR + failure.getMessage());
+            hint(failure);
+            return FAILURE;
+        }
+        return failed(ERROR, failure);
+    }
+
     private String hintOfNoMatch() {
-        String topic = options.value("topic");
         return topic == null || known.contains(topic) ? null : Hints.ofMissingTopic(topic, known);
     }
 
-    private static OffsetSpec spec(String time) {
+    private OffsetSpec spec() {
         int name = NAMES.indexOf(time);
         if (name >= 0) {
             return new OffsetSpec(-1 - name);
@@ -128,28 +143,22 @@ public final class GetOffsetShell extends AdminTool {
         try {
             return new OffsetSpec(Long.parseLong(time));
         } catch (NumberFormatException e) {
-            throw new TerseException("Malformed time argument " + time
-                    + ". Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / "
-                    + "-5 or latest-tiered, or a specified long format timestamp");
+            throw new UsageException(
+                    "Malformed time argument " + time,
+                    "give ms since 1970, or one of " + String.join(", ", NAMES) + ".");
         }
     }
 
     private List<TopicPartition> partitions(Admin admin, PartitionFilter filter)
             throws ExecutionException, InterruptedException {
-        boolean excludeInternal = options.has("exclude-internal-topics");
         known = admin.listTopics(!excludeInternal).get().keySet();
-        List<String> topics = new ArrayList<>();
-        for (String topic : known) {
-            if (filter.isTopicAllowed(topic)) {
-                topics.add(topic);
-            }
-        }
+        List<String> topics = known.stream().filter(filter::isTopicAllowed).toList();
         List<TopicPartition> partitions = new ArrayList<>();
         for (CompletableFuture<TopicDescription> each :
                 admin.describeTopics(topics).values()) {
-            TopicDescription topic = each.get();
-            for (TopicPartitionInfo info : topic.partitions()) {
-                TopicPartition partition = new TopicPartition(topic.name(), info.partition());
+            TopicDescription description = each.get();
+            for (TopicPartitionInfo info : description.partitions()) {
+                TopicPartition partition = new TopicPartition(description.name(), info.partition());
                 if (filter.isAllowed(partition)) {
                     partitions.add(partition);
                 }

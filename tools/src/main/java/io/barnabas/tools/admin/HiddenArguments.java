@@ -1,5 +1,6 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.UsageException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,5 +19,10 @@ final class HiddenArguments {
     /** The text with {@link #HIDDEN} in the place of each secret. */
     static String in(String text) {
         return SECRET.matcher(text).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
+    }
+
+    /** A usage error whose message repeats a part of the command line. */
+    static UsageException mistake(String message) {
+        return new UsageException(in(message));
     }
 }

@@ -1,5 +1,8 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
@@ -10,7 +13,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,26 +21,79 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-leader-election.sh}: starts preferred or unclean leader elections. */
+@Command(
+        name = "kafka-leader-election.sh",
+        description =
+                "Moves the leadership of partitions to their preferred replicas, or revives leaderless partitions.",
+        footer = {
+            "# Balance the leaders after a broker has restarted",
+            "kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions",
+            "# Do so for one partition",
+            "kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --topic orders --partition 0",
+            "# Do so for the partitions in a file",
+            "echo '{\"partitions\":[{\"topic\":\"orders\",\"partition\":1}]}' > election.json && kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --path-to-json-file election.json"
+        })
 public final class LeaderElectionCommand extends AdminTool {
-    private static final String PURPOSE = "This tool attempts to elect a new leader for a set of topic partitions. The "
-            + "type of elections supported are preferred replicas and unclean replicas.";
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
     private static final String API_TIMEOUT_MS = "30000";
     private static final String REQUEST_TIMEOUT_MS = "15000";
 
-    private final LeaderElectionCommandOptions commandLine = new LeaderElectionCommandOptions();
-    private final Options options = commandLine.given();
+    @Heading("Action")
+    @Option(
+            names = "--election-type",
+            paramLabel = "TYPE",
+            converter = AnyCase.class,
+            description =
+                    "preferred: the first replica becomes the leader if it is in sync. unclean: a partition without a leader gets one even if it is out of sync, which can lose records. Required.")
+    ElectionType electionType;
+
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--admin.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String adminConfig;
+
+    @Heading("Which partitions (choose one)")
+    @Option(names = "--all-topic-partitions", description = "Every partition of the cluster.")
+    boolean all;
+
+    @Option(names = "--topic", paramLabel = "NAME", description = "One partition of this topic. Needs --partition.")
+    String topic;
+
+    @Option(names = "--partition", paramLabel = "N", description = "The number of that partition.")
+    Integer partitionNumber;
+
+    @Option(
+            names = "--path-to-json-file",
+            paramLabel = "FILE",
+            description = "The partitions in a JSON file, as in the last example.")
+    String file;
+
     private String cure;
 
+    /** Reads the type of election in upper or lower case. */
+    static final class AnyCase implements ITypeConverter<ElectionType> {
+        @Override
+        public ElectionType convert(String text) {
+            return ElectionType.valueOf(text.toUpperCase(Locale.ROOT));
+        }
+    }
+
     LeaderElectionCommand(PrintStream out, PrintStream err) {
-        super("kafka-leader-election", out, err);
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -45,32 +101,46 @@ public final class LeaderElectionCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check();
-            ElectionType type = commandLine.type();
-            Collection<TopicPartition> chosen = partitions();
-            try (Admin admin = connect()) {
-                elect(admin, type, chosen);
-            }
-            return SUCCESS;
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            int status = failed("", e);
-            hint(cure);
-            return status;
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        check();
+        Collection<TopicPartition> chosen = partitions();
+        try (Admin admin = connect()) {
+            elect(admin, electionType, chosen);
+        }
+        return SUCCESS;
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        failed("", failure);
+        hint(cure);
+        return FAILURE;
+    }
+
+    private void check() {
+        require("election-type", "bootstrap-server");
+        if (given().among("topic", "all-topic-partitions", "path-to-json-file").size() != 1) {
+            throw new UsageException(
+                    "One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file");
+        }
+        if (topic != null) {
+            require("partition");
+        } else if (partitionNumber != null) {
+            throw new UsageException("Option partition is only allowed if topic is used");
+        }
+    }
+
+    /** Apache's line for a missing option differs from that of its other commands. */
+    private void require(String... options) {
+        List<String> missing =
+                Stream.of(options).filter(option -> !given().has(option)).toList();
+        if (!missing.isEmpty()) {
+            throw new UsageException("Missing required option(s): " + String.join(", ", missing));
         }
     }
 
     /** The partitions that are meant; null for all. */
     private Collection<TopicPartition> partitions() {
-        String file = options.value(LeaderElectionCommandOptions.FILE);
         if (file != null) {
             try {
                 return ElectionFile.parse(content(file));
@@ -79,15 +149,12 @@ public final class LeaderElectionCommand extends AdminTool {
                 throw unreadable ? new ToolException("java.lang.RuntimeException", kafkaText(e)) : e;
             }
         }
-        String topic = options.value(LeaderElectionCommandOptions.TOPIC);
-        int partition = options.intValue(LeaderElectionCommandOptions.PARTITION, 0);
-        return topic == null ? null : List.of(new TopicPartition(topic, partition));
+        return topic == null ? null : List.of(new TopicPartition(topic, partitionNumber));
     }
 
     private Admin connect() throws IOException {
-        String file = options.value("admin.config");
-        Map<String, String> settings = file == null ? new HashMap<>() : propertiesFrom(file);
-        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, options.value(LeaderElectionCommandOptions.SERVER));
+        Map<String, String> settings = adminConfig == null ? new HashMap<>() : propertiesFrom(adminConfig);
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrapServer);
         settings.putIfAbsent(AdminConfig.DEFAULT_API_TIMEOUT_MS, API_TIMEOUT_MS);
         settings.putIfAbsent(ClientConfigs.REQUEST_TIMEOUT_MS, REQUEST_TIMEOUT_MS);
         suitCommand(settings);
@@ -136,7 +203,7 @@ public final class LeaderElectionCommand extends AdminTool {
             out.println("Timeout waiting for election results");
             throw failure;
         }
-        cure = Hints.of(failure.getCause());
+        cure = Hints.of(failure.getCause(), given().words());
         Errors error = Errors.forException(failure);
         String told = error == Errors.REQUEST_TIMED_OUT
                 ? "Timeout waiting for election results"

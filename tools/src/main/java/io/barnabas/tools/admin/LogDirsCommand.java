@@ -1,13 +1,15 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.LogDirDescription;
 import io.barnabas.clients.admin.LogDirDescription.ReplicaInfo;
 import io.barnabas.common.Node;
 import io.barnabas.tools.JsonObject;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -20,22 +22,55 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-log-dirs.sh}: prints the log directories of brokers and their partitions as JSON. */
+@Command(
+        name = "kafka-log-dirs.sh",
+        description = "Shows which replicas are in each of the brokers' log directories, and their sizes.",
+        footer = {
+            "# Show all replicas on all brokers",
+            "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe",
+            "# Show one topic on one broker, and keep only the JSON",
+            "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --broker-list 0 --topic-list orders | tail -n 1"
+        })
 public final class LogDirsCommand extends AdminTool {
-    private static final String PURPOSE = "This tool helps to query log directory usage on the specified brokers.";
     private static final String CLIENT_ID = "log-dirs-tool";
 
-    private final Options options = model();
+    @Heading("Action")
+    @Option(
+            names = "--describe",
+            required = true,
+            description = "Print the directories as JSON in the last line. Sizes are in bytes. Required.")
+    boolean describe;
+
+    @Heading("Connection")
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Heading("Which replicas")
+    @Option(
+            names = "--broker-list",
+            paramLabel = "IDS",
+            description = "Ids of brokers, separated by commas. Default: all that run.")
+    String brokerList = "";
+
+    @Option(
+            names = "--topic-list",
+            paramLabel = "NAMES",
+            description = "Names of topics, separated by commas. Default: all.")
+    String topicList = "";
 
     LogDirsCommand(PrintStream out, PrintStream err) {
-        super("kafka-log-dirs", out, err);
-    }
-
-    static Options model() {
-        return new Options("kafka-log-dirs")
-                .flags("describe", "help", "version")
-                .arguments("bootstrap-server", "command-config", "topic-list", "broker-list");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -43,42 +78,29 @@ public final class LogDirsCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            for (String required : List.of("bootstrap-server", "describe")) {
-                if (!options.has(required)) {
-                    throw new UsageException("Missing required argument \"[" + required + "]\"");
-                }
-            }
-            try (Admin admin = connect(options.value("bootstrap-server"), options.value("command-config"), CLIENT_ID)) {
-                describe(admin);
-            }
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (TerseException e) {
-            err.println(e.getMessage());
-            hint(e.hint());
-            return FAILURE;
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failed("", e);
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        Set<Integer> wanted = brokers();
+        try (Admin admin = connect(bootstrapServer, commandConfig, CLIENT_ID)) {
+            describe(admin, wanted);
         }
+        return SUCCESS;
     }
 
-    private void describe(Admin admin) throws ExecutionException, InterruptedException {
-        Set<String> topics = new HashSet<>(list("topic-list"));
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof TerseException) {
+            err.println(failure.getMessage());
+            return FAILURE;
+        }
+        return failed("", failure);
+    }
+
+    private void describe(Admin admin, Set<Integer> wanted) throws ExecutionException, InterruptedException {
+        Set<String> topics = new HashSet<>(list(topicList));
         Set<Integer> existing = new HashSet<>();
         for (Node node : admin.describeCluster().get().nodes()) {
             existing.add(node.id());
         }
-        Set<Integer> wanted = brokers();
         Set<Integer> missing = new HashSet<>(wanted);
         missing.removeAll(existing);
         if (!missing.isEmpty()) {
@@ -96,17 +118,18 @@ public final class LogDirsCommand extends AdminTool {
         out.println(json(answers, topics));
     }
 
-    private List<String> list(String option) {
-        List<String> given =
-                new ArrayList<>(Arrays.asList(options.value(option, "").split(",")));
-        given.removeIf(String::isEmpty);
-        return given;
+    private static List<String> list(String words) {
+        return Arrays.stream(words.split(",")).filter(word -> !word.isEmpty()).toList();
     }
 
     private Set<Integer> brokers() {
         Set<Integer> brokers = new HashSet<>();
-        for (String broker : list("broker-list")) {
-            brokers.add(Integer.valueOf(broker));
+        try {
+            list(brokerList).forEach(broker -> brokers.add(Integer.valueOf(broker)));
+        } catch (NumberFormatException e) {
+            throw new UsageException(
+                    "Cannot parse argument '" + brokerList + "' of option broker-list",
+                    "write ids of brokers, such as 0,1.");
         }
         return brokers;
     }

@@ -1,8 +1,7 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.TerseException;
-import io.barnabas.tools.ToolException;
 import io.barnabas.tools.TopicFilter;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,8 +12,6 @@ import java.util.regex.Pattern;
 
 /** Selects partitions by one or several rules. */
 final class PartitionFilter {
-    private static final String TERSE = "org.apache.kafka.tools.TerseException";
-
     /** A topic, optionally with a partition or with a range of partitions, whose end is exclusive. */
     private static final Pattern RULE = Pattern.compile("([^:,]*)(?::(?:([0-9]*)|(?:([0-9]*)-([0-9]*))))?");
 
@@ -44,10 +41,10 @@ final class PartitionFilter {
      *
      * @param topic a regular expression; null for all topics
      * @param partitions numbers with commas between; null or empty for all
-     * @throws TerseException when one of them is not a number
+     * @throws UsageException when one of them is not a number
      */
     static PartitionFilter of(String topic, String partitions) {
-        TopicFilter topics = new TopicFilter(topic == null ? ".*" : topic);
+        TopicFilter topics = topics(topic == null ? ".*" : topic);
         if (partitions == null || partitions.isEmpty()) {
             return new PartitionFilter(List.of(new Rule(topics, null, 0, Integer.MAX_VALUE)));
         }
@@ -57,7 +54,7 @@ final class PartitionFilter {
                 numbers.add(Integer.parseInt(number));
             }
         } catch (NumberFormatException e) {
-            throw new TerseException(
+            throw new UsageException(
                     "--partitions expects a comma separated list of numeric partition ids, but received: "
                             + partitions);
         }
@@ -67,7 +64,7 @@ final class PartitionFilter {
     /**
      * A filter of patterns such as {@code topic1:1,topic2:0-3,topic3,topic4:5-,topic5:-3}.
      *
-     * @throws ToolException when one of them is no such pattern
+     * @throws UsageException when one of them is no such pattern
      */
     static PartitionFilter ofPatterns(String patterns) {
         List<Rule> rules = new ArrayList<>();
@@ -80,15 +77,32 @@ final class PartitionFilter {
     private static Rule rule(String pattern) {
         Matcher matcher = RULE.matcher(pattern);
         if (!matcher.matches()) {
-            throw new ToolException("java.lang.RuntimeException", TERSE + ": Invalid rule specification: " + pattern);
+            throw invalid(pattern);
         }
-        TopicFilter topics = new TopicFilter(isGiven(matcher, 1) ? matcher.group(1) : ".*");
-        if (isGiven(matcher, 2)) {
-            return new Rule(topics, Set.of(Integer.parseInt(matcher.group(2))), 0, 0);
+        TopicFilter topics = topics(isGiven(matcher, 1) ? matcher.group(1) : ".*");
+        try {
+            if (isGiven(matcher, 2)) {
+                return new Rule(topics, Set.of(Integer.parseInt(matcher.group(2))), 0, 0);
+            }
+            int from = isGiven(matcher, 3) ? Integer.parseInt(matcher.group(3)) : 0;
+            int to = isGiven(matcher, 4) ? Integer.parseInt(matcher.group(4)) : Integer.MAX_VALUE;
+            return new Rule(topics, null, from, to);
+        } catch (NumberFormatException e) {
+            throw invalid(pattern);
         }
-        int from = isGiven(matcher, 3) ? Integer.parseInt(matcher.group(3)) : 0;
-        int to = isGiven(matcher, 4) ? Integer.parseInt(matcher.group(4)) : Integer.MAX_VALUE;
-        return new Rule(topics, null, from, to);
+    }
+
+    private static UsageException invalid(String pattern) {
+        return new UsageException("Invalid rule specification: " + pattern, "write TOPIC, TOPIC:1 or TOPIC:0-3.");
+    }
+
+    /** @throws UsageException if the text is no regular expression */
+    static TopicFilter topics(String regex) {
+        try {
+            return new TopicFilter(regex);
+        } catch (RuntimeException e) {
+            throw new UsageException(e.getMessage());
+        }
     }
 
     private static boolean isGiven(Matcher matcher, int group) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClientQuotaEntity;
 import io.barnabas.clients.admin.ClientQuotaFilter;
@@ -63,7 +64,7 @@ final class QuotaDescriber {
     Map<ClientQuotaEntity, Map<String, Double>> quotas(List<String> types, List<String> names)
             throws ExecutionException, InterruptedException {
         if (names.size() > types.size()) {
-            throw new IllegalArgumentException("More entity names specified than entity types");
+            throw new UsageException("More entity names specified than entity types");
         }
         List<Component> components = new ArrayList<>();
         for (int i = 0; i < types.size(); i++) {

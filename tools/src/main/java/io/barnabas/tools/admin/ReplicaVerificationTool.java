@@ -1,5 +1,7 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.OffsetInfo;
@@ -9,10 +11,8 @@ import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TopicFilter;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -22,29 +22,70 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-replica-verification.sh}: compares the replicas of partitions until it is stopped. */
+@Command(
+        name = "kafka-replica-verification.sh",
+        description = "Compares the records of all replicas until they diverge or you press Ctrl-C. Deprecated.",
+        footer = {
+            "# Compare the new records of all topics",
+            "kafka-replica-verification.sh --broker-list localhost:9092",
+            "# Compare one topic from its start, and print the lag every five seconds",
+            "kafka-replica-verification.sh --broker-list localhost:9092 --topics-include orders --time -2 --report-interval-ms 5000"
+        })
 public final class ReplicaVerificationTool extends AdminTool {
-    private static final String USAGE = "kafka-replica-verification";
     private static final String LOGGER = "org.apache.kafka.tools.ReplicaVerificationTool";
-    private static final String PURPOSE = "Validate that all replicas for a set of topics have the same data.";
-    private static final String BROKERS = "broker-list";
-    private static final String TOPICS = "topics-include";
-    private static final int DEFAULT_FETCH_BYTES = 1024 * 1024;
-    private static final int DEFAULT_WAIT_MS = 1_000;
-    private static final long DEFAULT_REPORT_INTERVAL_MS = 30_000;
 
-    private final Options options = model();
+    @Heading("Connection")
+    @Option(
+            names = "--broker-list",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = SharedHelp.BOOTSTRAP_SERVER)
+    String brokerList;
+
+    @Heading("What to compare")
+    @Option(
+            names = "--topics-include",
+            paramLabel = "REGEX",
+            description = "Topics whose whole name matches. Default: all.")
+    String topicsInclude;
+
+    @Option(
+            names = "--time",
+            paramLabel = "MS",
+            description =
+                    "Where to start: ms since 1970, -1 for the end of each partition, or -2 for its start. Default: ${DEFAULT-VALUE}.")
+    long time = -1;
+
+    @Heading("Pace")
+    @Option(
+            names = "--report-interval-ms",
+            paramLabel = "MS",
+            description = "The time between two lines about the largest lag. Default: ${DEFAULT-VALUE}.")
+    long reportIntervalMs = 30_000;
+
+    @Option(
+            names = "--fetch-size",
+            paramLabel = "BYTES",
+            description = "The most to read from one partition in one request. Default: ${DEFAULT-VALUE}.")
+    int fetchBytes = 1024 * 1024;
+
+    @Option(
+            names = "--max-wait-ms",
+            paramLabel = "MS",
+            description =
+                    "How long a broker may hold a request while it has no new records. Default: ${DEFAULT-VALUE}.")
+    int maxWaitMs = 1_000;
+
+    @Heading("For old scripts")
+    @Option(names = "--topic-white-list", paramLabel = "REGEX", description = "The old name of --topics-include.")
+    String topicWhiteList = ".*";
 
     ReplicaVerificationTool(PrintStream out, PrintStream err) {
-        super(USAGE, out, err);
-    }
-
-    static Options model() {
-        return new Options(USAGE)
-                .flags("help", "version")
-                .arguments(BROKERS, "fetch-size", "max-wait-ms", "topic-white-list", TOPICS, "time")
-                .arguments("report-interval-ms");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -52,41 +93,26 @@ public final class ReplicaVerificationTool extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
+    public Integer call() throws ExecutionException, InterruptedException, IOException {
+        checkAddresses(brokerList);
+        TopicFilter filter = PartitionFilter.topics(topicsInclude == null ? topicWhiteList : topicsInclude);
         ClientLogger log = new ClientLogger("");
         log.warn(LOGGER, "This tool is deprecated and may be removed in a future major release.");
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
+        ReplicaVerifier verifier;
+        try (Admin admin = connect(brokerList, null, "ReplicaVerification")) {
+            List<TopicDescription> topics = topics(admin, filter);
+            if (topics.isEmpty()) {
+                log.error(LOGGER, "No topics found. Compare --topics-include with kafka-topics.sh --list.");
+                return FAILURE;
             }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            String servers = options.value(BROKERS);
-            if (servers == null) {
-                throw new UsageException("Missing required argument \"[" + BROKERS + "]\"");
-            }
-            checkAddresses(servers);
-            TopicFilter filter = new TopicFilter(options.value(TOPICS, options.value("topic-white-list", ".*")));
-            ReplicaVerifier verifier;
-            try (Admin admin = connect(servers, null, "ReplicaVerification")) {
-                List<TopicDescription> topics = topics(admin, filter);
-                if (topics.isEmpty()) {
-                    log.error(
-                            LOGGER,
-                            "No topics found. [" + TOPICS
-                                    + "] if specified, is either filtering out all topics or there is no topic.");
-                    return FAILURE;
-                }
-                verifier = verifier(topics, initialOffsets(admin, topics));
-            }
-            return verifier.run() ? SUCCESS : FAILURE;
-        } catch (UsageException | OptionException e) {
-            return printUsage(e);
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failed("", e);
+            verifier = verifier(topics, initialOffsets(admin, topics));
         }
+        return verifier.run() ? SUCCESS : FAILURE;
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        return failed("", failure);
     }
 
     private static List<TopicDescription> topics(Admin admin, TopicFilter filter)
@@ -104,7 +130,7 @@ public final class ReplicaVerificationTool extends AdminTool {
 
     private Map<TopicPartition, Long> initialOffsets(Admin admin, List<TopicDescription> topics)
             throws ExecutionException, InterruptedException {
-        OffsetSpec spec = new OffsetSpec(options.longValue("time", -1));
+        OffsetSpec spec = new OffsetSpec(time);
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
         for (TopicDescription topic : topics) {
@@ -144,12 +170,9 @@ public final class ReplicaVerificationTool extends AdminTool {
                 }
             }
         }
-        int fetchBytes = options.intValue("fetch-size", DEFAULT_FETCH_BYTES);
-        int maxWaitMs = options.intValue("max-wait-ms", DEFAULT_WAIT_MS);
         List<ReplicaReader> readers = brokers.values().stream()
                 .map(broker -> new ReplicaReader(broker, partitions.get(broker.id()), ids, fetchBytes, maxWaitMs))
                 .toList();
-        return new ReplicaVerifier(
-                readers, offsets, options.longValue("report-interval-ms", DEFAULT_REPORT_INTERVAL_MS), out, err);
+        return new ReplicaVerifier(readers, offsets, reportIntervalMs, out, err);
     }
 }

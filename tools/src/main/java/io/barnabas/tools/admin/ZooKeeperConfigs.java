@@ -43,8 +43,7 @@ final class ZooKeeperConfigs implements AutoCloseable {
     private static final int CONNECTION_TIMEOUT_MS = 6_000;
     private static final int SALT_BYTES = 16;
     private static final String NOT_RUNNING =
-            "Broker configuration operations using ZooKeeper are only supported if the"
-                    + " affected broker(s) are not running.";
+            "A running broker must check its settings itself, so --zookeeper works only while it is stopped.";
 
     private final MetadataStore store;
     private final ConfigStore configs;
@@ -75,7 +74,7 @@ final class ZooKeeperConfigs implements AutoCloseable {
     /** @param names the empty one for the default; none for all users */
     void describe(String type, List<String> names) throws ExecutionException, InterruptedException {
         if (type.equals(BROKERS)) {
-            throwIfRunning(brokerName(names), "--bootstrap-server option must be specified to describe brokers");
+            throwIfRunning(names.get(0), "--bootstrap-server option must be specified to describe brokers");
         }
         if (type.equals(USERS) && names.isEmpty()) {
             await(configs.readAll(USERS)).forEach((entity, settings) -> {
@@ -98,14 +97,9 @@ final class ZooKeeperConfigs implements AutoCloseable {
         out.println("Configs for " + text(entity) + " are " + text);
     }
 
-    void alter(String type, List<String> names, ConfigChanges changes) throws ExecutionException, InterruptedException {
-        if (names.size() != 1) {
-            throw new IllegalArgumentException(
-                    "--entity-name or --entity-default must be specified with each --entity-type for --alter");
-        }
-        ConfigEntity entity = entity(type, names.get(0));
-        Map<String, String> added =
-                type.equals(USERS) ? credentials(names.get(0), changes) : brokerSettings(names, changes);
+    void alter(String type, String name, ConfigChanges changes) throws ExecutionException, InterruptedException {
+        ConfigEntity entity = entity(type, name);
+        Map<String, String> added = type.equals(USERS) ? credentials(name, changes) : brokerSettings(name, changes);
         await(configs.alter(entity, present -> {
             List<String> missing = new ArrayList<>(changes.deleted());
             missing.removeIf(present::containsKey);
@@ -124,8 +118,8 @@ final class ZooKeeperConfigs implements AutoCloseable {
         boolean credentialsOnly = changes.added().keySet().stream().allMatch(ClientEntityConfigs::isMechanism)
                 && changes.deleted().stream().allMatch(ClientEntityConfigs::isMechanism);
         if (!credentialsOnly) {
-            throw failed(needsServer(USERS, changes) + ". User configuration updates using ZooKeeper are only supported"
-                    + " for SCRAM credential updates.");
+            throw failed(
+                    needsServer(USERS, changes) + ". With --zookeeper, only the SCRAM passwords of users can change.");
         }
         Map<String, String> credentials = new HashMap<>();
         changes.added().forEach((name, value) -> {
@@ -144,9 +138,8 @@ final class ZooKeeperConfigs implements AutoCloseable {
         return credentials;
     }
 
-    private Map<String, String> brokerSettings(List<String> names, ConfigChanges changes)
+    private Map<String, String> brokerSettings(String name, ConfigChanges changes)
             throws ExecutionException, InterruptedException {
-        String name = brokerName(names);
         throwIfRunning(name, needsServer(BROKERS, changes));
         try {
             return OfflineBrokerConfig.toStored(changes.added(), !name.isEmpty());
@@ -167,15 +160,6 @@ final class ZooKeeperConfigs implements AutoCloseable {
                 + ", delete: " + deleted + "}";
     }
 
-    private static String brokerName(List<String> names) {
-        if (names.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "Error parsing broker . The broker's Entity Name must be a single integer value");
-        }
-        return names.get(0);
-    }
-
-    /** A running broker has to check its settings itself. */
     private void throwIfRunning(String broker, String message) throws ExecutionException, InterruptedException {
         List<String> running = await(Futures.orElse(store.children(BrokerIdZNode.PARENT), Code.NO_NODE, List.of()));
         if (broker.isEmpty() && !running.isEmpty()) {

@@ -1,6 +1,8 @@
 package io.barnabas.tools.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Syntax;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.connect.ConnectRest.Answer;
 import java.io.IOException;
@@ -9,51 +11,107 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
-/**
- * Connectors of {@code bin/barnabas}, which calls it with the worker's address and one of: {@code load CONNECTOR FILE},
- * {@code unload CONNECTOR}, {@code status}.
- */
-public final class ConnectorCommand {
+/** The connectors of {@code bin/barnabas}, which passes the address of the worker before the subcommand. */
+@Command(
+        name = "barnabas",
+        description = "Starts, removes and lists the connectors of a Connect worker.",
+        subcommands = {ConnectorCommand.Load.class, ConnectorCommand.Unload.class, ConnectorCommand.Status.class},
+        footer = {
+            "# Start a connector",
+            "barnabas load file-source",
+            "# Show the state of the connectors",
+            "barnabas status"
+        })
+public final class ConnectorCommand extends BaseCommand {
     private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final String FAILED = "FAILED";
     private static final String RUNNING = "RUNNING";
     private static final String CAUSE = "Caused by: ";
 
-    private final ConnectRest rest;
-    private final PrintStream out;
-    private final PrintStream err;
+    private ConnectRest rest;
 
-    ConnectorCommand(URI address, PrintStream out, PrintStream err) {
-        this.rest = new ConnectRest(address);
-        this.out = out;
-        this.err = err;
+    ConnectorCommand(PrintStream out, PrintStream err) {
+        super(Syntax.STANDARD, out, err);
     }
 
     public static void main(String[] args) {
-        boolean success = new ConnectorCommand(URI.create(args[0]), System.out, System.err).run(args);
-        System.exit(success ? 0 : 1);
+        exit(new ConnectorCommand(System.out, System.err), args);
     }
 
-    boolean run(String[] args) {
-        try {
-            return switch (args[1]) {
-                case "load" -> load(args[2], Path.of(args[3]));
-                case "unload" -> unload(args[2]);
-                default -> showAll();
-            };
-        } catch (TerseException e) {
-            err.println(e.getMessage());
-        } catch (IOException e) {
-            err.println("Connect did not answer: " + e);
+    @Parameters(index = "0", paramLabel = "URL", hidden = true)
+    void worker(URI address) {
+        rest = new ConnectRest(address);
+    }
+
+    @Command(
+            name = "load",
+            description = "Starts a connector, or gives it new settings, and waits until it runs.",
+            footer = {"# Start the connector of config/connect-file-source.properties", "barnabas load file-source"})
+    static final class Load implements Callable<Integer> {
+        @ParentCommand
+        ConnectorCommand parent;
+
+        @Parameters(index = "0", paramLabel = "CONNECTOR", description = "The name of the connector.")
+        String connector;
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "Its settings, as properties or JSON.")
+        Path file;
+
+        @Override
+        public Integer call() throws IOException {
+            return parent.load(connector, file);
         }
-        return false;
     }
 
-    private boolean load(String connector, Path file) throws IOException {
+    @Command(
+            name = "unload",
+            description = "Removes a connector.",
+            footer = {"# Remove the connector file-source", "barnabas unload file-source"})
+    static final class Unload implements Callable<Integer> {
+        @ParentCommand
+        ConnectorCommand parent;
+
+        @Parameters(index = "0", paramLabel = "CONNECTOR", description = "The name of the connector.")
+        String connector;
+
+        @Override
+        public Integer call() throws IOException {
+            return parent.unload(connector);
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = "Prints the state of each connector.",
+            footer = {"# Show the state of the connectors", "barnabas status"})
+    static final class Status implements Callable<Integer> {
+        @ParentCommand
+        ConnectorCommand parent;
+
+        @Override
+        public Integer call() throws IOException {
+            return parent.showAll();
+        }
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof IOException) {
+            err.println("Connect did not answer: " + failure);
+            return FAILURE;
+        }
+        return super.failed(failure);
+    }
+
+    private int load(String connector, Path file) throws IOException {
         Map<String, String> settings = ConnectorFile.read(file, Path.of("").toAbsolutePath());
         settings.put("name", connector);
         out.println("Loading " + connector);
@@ -83,31 +141,31 @@ public final class ConnectorCommand {
         }
     }
 
-    private boolean unload(String connector) throws IOException {
+    private int unload(String connector) throws IOException {
         Answer answer = rest.send("DELETE", ConnectRest.connectorPath(connector), null);
         if (!answer.isSuccess()) {
             throw new TerseException(answer.message());
         }
         out.println(connector + " is [REMOVED]");
-        return true;
+        return SUCCESS;
     }
 
-    private boolean showAll() throws IOException {
+    private int showAll() throws IOException {
         rest.get("/connectors?expand=status")
                 .properties()
                 .forEach(connector ->
                         show(connector.getKey(), connector.getValue().path("status")));
-        return true;
+        return SUCCESS;
     }
 
     /** Prints the state, and the reason of a failure. */
-    private boolean show(String connector, JsonNode status) {
+    private int show(String connector, JsonNode status) {
         String state = state(status);
         out.println(connector + " is [" + state + "]");
         if (state.equals(FAILED)) {
             err.println("    " + reason(status));
         }
-        return !state.equals(FAILED);
+        return state.equals(FAILED) ? FAILURE : SUCCESS;
     }
 
     /** The state of the connector, or of the first task in another state. */

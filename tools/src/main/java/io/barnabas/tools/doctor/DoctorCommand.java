@@ -1,10 +1,10 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.common.config.ConfigException;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.tools.Bootstrap;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,24 +13,74 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * {@code kafka-doctor.sh}: explains why a client cannot use its cluster. The exit status is 0 if there is no problem.
  */
+@Command(
+        name = "kafka-doctor.sh",
+        description = "Checks step by step whether a client can use a cluster, and says what to fix. Exits with 1"
+                + " if a step fails.",
+        footer = {
+            "# Check the way to the cluster, and show how many broker failures the topics tolerate",
+            "kafka-doctor.sh --bootstrap-server localhost:9092",
+            "# Check one topic, and ZooKeeper too",
+            "kafka-doctor.sh --bootstrap-server localhost:9092 --topic orders --zookeeper localhost:2181",
+            "# Check a login, and write and read a record",
+            "kafka-doctor.sh --bootstrap-server localhost:9093 --command-config client.properties --round-trip"
+        })
 public final class DoctorCommand extends Tool {
     private static final int USUAL_BROKER_PORT = 9092;
     private static final int USUAL_ZOOKEEPER_PORT = 2181;
-    private static final int DEFAULT_TIMEOUT_MS = 2000;
     private static final int MAX_TIMEOUT_MS = 60_000;
     private static final int NAME_WIDTH = 11;
     private static final int VERDICT_WIDTH = 5;
 
-    private final Options options = new Options("kafka-doctor")
-            .arguments(Bootstrap.OPTION, Bootstrap.BROKER_LIST, "zookeeper", "topic", "timeout-ms", "command-config")
-            .flags("round-trip", "help", "version");
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--broker-list", hidden = true)
+    String brokerList;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "MS",
+            description = "The wait for each answer, up to 60000. Default: ${DEFAULT-VALUE}.")
+    int timeoutMs = 2000;
+
+    @Heading("More checks")
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description = "Check that the client can see this topic, and show the tolerated failures only for it.")
+    String topic;
+
+    @Option(
+            names = "--round-trip",
+            description = "Write a record and read it back. It stays in --topic. Without --topic, a temporary topic is"
+                    + " created.")
+    boolean roundTrip;
+
+    @Option(
+            names = "--zookeeper",
+            paramLabel = "HOST:PORT",
+            description = "Check these ZooKeeper servers too, separated by commas.")
+    String zooKeeper;
+
+    @Option(
+            names = "--version",
+            versionHelp = true,
+            description = "Print the release of Apache Kafka that this command is compatible with.")
+    boolean version;
 
     DoctorCommand(PrintStream out, PrintStream err) {
-        super("kafka-doctor", out, err);
+        super(Syntax.STANDARD, out, err);
     }
 
     public static void main(String[] args) {
@@ -38,46 +88,31 @@ public final class DoctorCommand extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        Examination examination;
-        List<Step> steps;
-        try {
-            options.parse(args);
-            if (options.has("help")) {
-                out.print(usage());
-                return SUCCESS;
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            if (!options.has(Bootstrap.OPTION) && !options.has(Bootstrap.BROKER_LIST)) {
-                return printUsage("Missing required argument \"[bootstrap-server]\"");
-            }
-            examination = new Examination(
-                    servers(Bootstrap.servers(options, err), Bootstrap.OPTION, USUAL_BROKER_PORT),
-                    options.has("command-config") ? propertiesFrom(options.value("command-config")) : Map.of(),
-                    timeoutMs());
-            steps = steps(examination.security().protocol());
-        } catch (OptionException e) {
-            return printUsage(e.getMessage());
-        } catch (NoSuchFileException e) {
-            err.println("--command-config names no file: " + e.getMessage());
-            return FAILURE;
-        } catch (IllegalArgumentException | ConfigException | IOException e) {
-            err.println(e.getMessage());
-            hint(e);
-            return FAILURE;
+    public Integer call() throws IOException {
+        if (bootstrapServer == null && brokerList == null) {
+            throw UsageException.missing("bootstrap-server");
         }
+        if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
+            throw new UsageException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
+        }
+        if (bootstrapServer == null) {
+            err.println("Note: --broker-list is the old name of --bootstrap-server.");
+            bootstrapServer = brokerList;
+        }
+        Examination examination = new Examination(
+                servers(bootstrapServer, "bootstrap-server", USUAL_BROKER_PORT),
+                commandConfig == null ? Map.of() : propertiesFrom(commandConfig),
+                timeoutMs);
         suitCommand(new HashMap<>());
-        return examine(examination, steps);
+        return examine(examination, steps(examination.security().protocol()));
     }
 
-    private int timeoutMs() {
-        int timeoutMs = options.intValue("timeout-ms", DEFAULT_TIMEOUT_MS);
-        if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
-            throw new IllegalArgumentException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
-        }
-        return timeoutMs;
+    @Override
+    protected int failed(Exception failure) {
+        String before = failure instanceof NoSuchFileException ? "--command-config names no file: " : "";
+        err.println(before + failure.getMessage());
+        hint(failure);
+        return FAILURE;
     }
 
     private static List<Server> servers(String text, String option, int usualPort) {
@@ -88,7 +123,7 @@ public final class DoctorCommand extends Tool {
             }
         }
         if (servers.isEmpty()) {
-            throw new IllegalArgumentException("--" + option + " names no server: write host:port");
+            throw new UsageException("--" + option + " names no server: write host:port");
         }
         return servers;
     }
@@ -103,19 +138,18 @@ public final class DoctorCommand extends Tool {
             steps.add(new LoginStep());
         }
         steps.add(new MetadataStep());
-        if (options.has("topic")) {
-            steps.add(new TopicStep(options.value("topic")));
+        if (topic != null) {
+            steps.add(new TopicStep(topic));
         }
         steps.add(new AdvertisedStep());
-        if (options.has("round-trip")) {
-            steps.add(new RoundTripStep(options.value("topic")));
+        if (roundTrip) {
+            steps.add(new RoundTripStep(topic));
         }
-        if (options.has("zookeeper")) {
-            String connect = options.value("zookeeper");
-            int chroot = connect.indexOf('/');
-            steps.add(new ZooKeeperStep(
-                    servers(chroot < 0 ? connect : connect.substring(0, chroot), "zookeeper", USUAL_ZOOKEEPER_PORT)));
+        if (zooKeeper != null) {
+            String withoutChroot = zooKeeper.split("/", 2)[0];
+            steps.add(new ZooKeeperStep(servers(withoutChroot, "zookeeper", USUAL_ZOOKEEPER_PORT)));
         }
+        steps.add(new ToleranceStep(topic));
         return steps;
     }
 
@@ -153,6 +187,6 @@ public final class DoctorCommand extends Tool {
             return "Start with the first FAIL. It may be the cause of the later failures.";
         }
         String all = warned > 0 ? "Clients can work; see the warnings above." : "All checks passed.";
-        return options.has("round-trip") ? all : all + " --round-trip also writes a record and reads it back.";
+        return roundTrip ? all : all + " --round-trip also writes a record and reads it back.";
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param verdict the result
  * @param text what was seen, one line
- * @param advice what to check, a line each; empty when all is well
+ * @param advice details or what to check, a line each
  */
 record Finding(Verdict verdict, String text, List<String> advice) {
     /** The outcome of a step. */

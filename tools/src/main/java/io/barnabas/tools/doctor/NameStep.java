@@ -1,6 +1,6 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.tools.Hints;
+import io.barnabas.cli.Spelling;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class NameStep implements Step {
 
     static List<String> adviceOn(String host) {
         List<String> advice = new ArrayList<>();
-        if (Hints.nearest(host, List.of(LOCALHOST)) != null) {
+        if (Spelling.nearest(host, List.of(LOCALHOST)) != null) {
             advice.add("Did you mean " + LOCALHOST + "?");
         }
         advice.add("Check the spelling, /etc/hosts and DNS: 'getent hosts " + host + "' must print an address.");

@@ -1,5 +1,6 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.cli.UsageException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -16,14 +17,14 @@ record Server(String host, int port) {
     /**
      * Reads {@code [scheme://]host:port}.
      *
-     * @throws IllegalArgumentException when it is not that; the message names what is missing
+     * @throws UsageException when it is not that; the message names what is missing
      */
     static Server parse(String text, int usualPort) {
         int scheme = text.indexOf("://");
         String address = scheme < 0 ? text : text.substring(scheme + 3);
         int colon = address.lastIndexOf(':');
         if (colon < 0 || colon < address.indexOf(']')) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "'" + text + "' has no port: write host:port, for example " + address + ":" + usualPort);
         }
         String host = address.substring(0, colon);
@@ -31,8 +32,7 @@ record Server(String host, int port) {
             host = host.substring(1, host.length() - 1);
         }
         if (host.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' has no host: write host:port, for example localhost:" + usualPort);
+            throw new UsageException("'" + text + "' has no host: write host:port, for example localhost:" + usualPort);
         }
         return new Server(host, port(text, address.substring(colon + 1)));
     }
@@ -46,8 +46,7 @@ record Server(String host, int port) {
         } catch (NumberFormatException e) {
             // Reported below, because a missing number and an invalid port are the same mistake.
         }
-        throw new IllegalArgumentException(
-                "'" + digits + "' in '" + text + "' is no port: a number from 1 to 65535 is");
+        throw new UsageException("'" + digits + "' in '" + text + "' is no port: a number from 1 to 65535 is");
     }
 
     InetAddress resolve() throws UnknownHostException {

@@ -1,77 +1,104 @@
 package io.barnabas.tools.dump;
 
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
-import java.util.List;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import picocli.CommandLine.Option;
 
-/** The command line of {@code kafka-dump-log.sh}. */
+/** The options of {@code kafka-dump-log.sh}. */
 final class DumpLogOptions {
-    static final String OFFSETS = "offsets-decoder";
-    static final String TRANSACTIONS = "transaction-log-decoder";
-    static final String CLUSTER_METADATA = "cluster-metadata-decoder";
-    static final String REMOTE_METADATA = "remote-log-metadata-decoder";
-    private static final String KEYS = "key-decoder-class";
-    private static final String VALUES = "value-decoder-class";
-    private static final List<String> SHOW_CONTENTS =
-            List.of("print-data-log", OFFSETS, TRANSACTIONS, CLUSTER_METADATA, REMOTE_METADATA, VALUES, KEYS);
-    private static final int DEFAULT_MAX_MESSAGE_SIZE = 5 * 1024 * 1024;
+    @Heading("What to read")
+    @Option(
+            names = "--files",
+            paramLabel = "FILES",
+            required = true,
+            description = "Files of a partition's directory, separated by commas: *.log, *.index, *.timeindex,"
+                    + " *.txnindex, *.snapshot or leader-epoch-checkpoint. Required.")
+    String files;
 
-    private final Options options = model();
+    @Option(
+            names = "--max-bytes",
+            paramLabel = "BYTES",
+            description = "Print only the batches within this many bytes of each segment. Default: all.")
+    int maxBytes = Integer.MAX_VALUE;
 
-    static Options model() {
-        return new Options("kafka-dump-log")
-                .flags("print-data-log", "verify-index-only", "index-sanity-check", "deep-iteration")
-                .flags(OFFSETS, TRANSACTIONS, CLUSTER_METADATA, REMOTE_METADATA, "skip-record-metadata")
-                .flags("help", "version")
-                .arguments("files", "max-message-size", "max-bytes")
-                .optionalArgument(VALUES, DecoderClass.DEFAULT)
-                .optionalArgument(KEYS, DecoderClass.DEFAULT);
-    }
+    @Heading("Records (by default, only batches are printed)")
+    @Option(names = "--deep-iteration", description = "Print each record's offset, timestamp and sizes.")
+    boolean deepIteration;
 
-    /**
-     * @throws io.barnabas.tools.OptionException when the command line cannot be read
-     */
-    void parse(String[] args) {
-        options.parse(args);
-    }
+    @Option(names = "--print-data-log", description = "Like --deep-iteration, and print keys and values too.")
+    boolean printData;
 
-    boolean has(String name) {
-        return options.has(name);
-    }
+    @Option(names = "--skip-record-metadata", description = "Leave out each record's offset, timestamp and sizes.")
+    boolean skipMetadata;
 
-    /**
-     * @throws UsageException when no files are named
-     */
+    @Heading("Decoders (each implies --print-data-log)")
+    @Option(names = "--offsets-decoder", description = "Decode the records of __consumer_offsets.")
+    boolean offsetsDecoder;
+
+    @Option(names = "--transaction-log-decoder", description = "Decode the records of __transaction_state.")
+    boolean transactionDecoder;
+
+    @Option(
+            names = "--key-decoder-class",
+            paramLabel = "CLASS",
+            arity = "0..1",
+            fallbackValue = DecoderClass.DEFAULT,
+            description = "How to print keys: org.apache.kafka.tools.api.StringDecoder (the default), or"
+                    + " LongDecoder, IntegerDecoder or DefaultDecoder (hexadecimal) of that package.")
+    String keyDecoder;
+
+    @Option(
+            names = "--value-decoder-class",
+            paramLabel = "CLASS",
+            arity = "0..1",
+            fallbackValue = DecoderClass.DEFAULT,
+            description = "How to print values. The classes are the same as for keys.")
+    String valueDecoder;
+
+    @Heading("Indexes")
+    @Option(
+            names = "--verify-index-only",
+            description = "Compare an index with its segment, and print only mismatches.")
+    boolean verifyIndexOnly;
+
+    @Option(names = "--index-sanity-check", description = "Check only the size and the last entry of an index.")
+    boolean indexSanityCheck;
+
+    @Option(
+            names = "--max-message-size",
+            paramLabel = "BYTES",
+            description =
+                    "The most bytes to read for the batch that an index entry points to. Default: ${DEFAULT-VALUE}.")
+    int maxMessageSize = 5 * 1024 * 1024;
+
+    @Heading("Not supported")
+    @Option(
+            names = "--cluster-metadata-decoder",
+            description = "Refused: a cluster with ZooKeeper has no KRaft metadata log.")
+    boolean clusterMetadataDecoder;
+
+    @Option(names = "--remote-log-metadata-decoder", description = "Refused: the brokers have no tiered storage.")
+    boolean remoteMetadataDecoder;
+
+    /** @throws UsageException for decoders of records that a cluster with ZooKeeper does not have */
     void check() {
-        if (!options.has("files")) {
-            throw new UsageException("Missing required argument \"[files]\"");
+        if (clusterMetadataDecoder) {
+            throw refused("--cluster-metadata-decoder reads the metadata log of KRaft's controllers");
+        }
+        if (remoteMetadataDecoder) {
+            throw refused("--remote-log-metadata-decoder reads the metadata topic of tiered storage");
         }
     }
 
-    /** The files as the user named them. */
-    String[] files() {
-        return options.value("files").split(",");
-    }
-
-    int maxMessageSize() {
-        return options.intValue("max-message-size", DEFAULT_MAX_MESSAGE_SIZE);
-    }
-
-    int maxBytes() {
-        return options.intValue("max-bytes", Integer.MAX_VALUE);
-    }
-
-    String keyDecoder() {
-        return options.value(KEYS, DecoderClass.DEFAULT);
-    }
-
-    String valueDecoder() {
-        return options.value(VALUES, DecoderClass.DEFAULT);
+    private static UsageException refused(String what) {
+        return new UsageException(
+                what + ", which this cluster with ZooKeeper does not have",
+                "--print-data-log shows the contents as text.");
     }
 
     LogDump.Depth depth() {
-        boolean contents = SHOW_CONTENTS.stream().anyMatch(options::has);
-        return new LogDump.Depth(
-                contents || options.has("deep-iteration"), contents, options.has("skip-record-metadata"));
+        boolean contents =
+                printData || offsetsDecoder || transactionDecoder || keyDecoder != null || valueDecoder != null;
+        return new LogDump.Depth(contents || deepIteration, contents, skipMetadata);
     }
 }

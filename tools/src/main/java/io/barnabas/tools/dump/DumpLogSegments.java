@@ -1,24 +1,37 @@
 package io.barnabas.tools.dump;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-dump-log.sh}: prints log segments and their index files. */
+@Command(
+        name = "kafka-dump-log.sh",
+        description = "Prints and checks the files in which a broker stores a partition. It needs no running broker.",
+        footer = {
+            "# Print the batches of a segment, and whether their checksums are valid",
+            "kafka-dump-log.sh --files /tmp/kafka-logs/orders-0/00000000000000000000.log",
+            "# Print its records with their keys and values",
+            "kafka-dump-log.sh --files /tmp/kafka-logs/orders-0/00000000000000000000.log --print-data-log"
+        })
 public final class DumpLogSegments extends Tool {
     private static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
 
-    private final DumpLogOptions options = new DumpLogOptions();
+    @Mixin
+    final DumpLogOptions options = new DumpLogOptions();
+
     private final TextOutput text;
     private final Findings findings = new Findings();
 
     DumpLogSegments(PrintStream out, PrintStream err) {
-        super("kafka-dump-log", out, err);
+        super(Syntax.JOPT, out, err);
         this.text = new TextOutput(out);
     }
 
@@ -27,37 +40,21 @@ public final class DumpLogSegments extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(
-                        "This tool helps to parse a log file and dump its contents to the console, useful for "
-                                + "debugging a seemingly corrupt log segment.");
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            options.check();
-            if (asksForForeignDecoder()) {
-                return FAILURE;
-            }
-            for (String file : options.files()) {
-                dump(file);
-            }
-            text.flush();
-            findings.print(err);
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e.getMessage());
-        } catch (TextOutput.ReaderGoneException e) {
-            return SUCCESS;
-        } catch (IOException | RuntimeException e) {
-            return failed(e);
+    public Integer call() throws IOException {
+        options.check();
+        for (String file : options.files.split(",")) {
+            dump(file);
         }
+        text.flush();
+        findings.print(err);
+        return SUCCESS;
     }
 
-    private int failed(Exception failure) {
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof TextOutput.ReaderGoneException) {
+            return SUCCESS;
+        }
         text.flush();
         Throwable shown = failure;
         String cure;
@@ -101,7 +98,7 @@ public final class DumpLogSegments extends Tool {
         text.ascii("Dumping ").text(files.shown()).line();
         switch (files.suffix()) {
             case ".log", ".checkpoint" -> dumpLog(files);
-            case ".index" -> indexes().dumpOffsets(files, options.maxMessageSize());
+            case ".index" -> indexes().dumpOffsets(files, options.maxMessageSize);
             case ".timeindex" -> indexes().dumpTimes(files);
             case ".snapshot" -> new SmallFiles(text).dumpProducerSnapshot(files.path(), err);
             case ".txnindex" -> new SmallFiles(text).dumpTransactionIndex(files);
@@ -125,12 +122,12 @@ public final class DumpLogSegments extends Tool {
     }
 
     private IndexDump indexes() {
-        return new IndexDump(text, findings, options.has("index-sanity-check"), options.has("verify-index-only"));
+        return new IndexDump(text, findings, options.indexSanityCheck, options.verifyIndexOnly);
     }
 
     private void dumpLog(SegmentFiles files) throws IOException {
         LogDump dump = new LogDump(text, findings, options.depth(), decoder());
-        int maxBytes = options.maxBytes();
+        int maxBytes = options.maxBytes;
         if (files.suffix().equals(".log")) {
             long baseOffset = files.baseOffset();
             text.ascii("Log starting offset: ").number(baseOffset).line();
@@ -145,28 +142,18 @@ public final class DumpLogSegments extends Tool {
     }
 
     private RecordDecoder decoder() {
-        if (options.has(DumpLogOptions.OFFSETS)) {
+        if (options.offsetsDecoder) {
             return new OffsetsDecoder();
         }
-        if (options.has(DumpLogOptions.TRANSACTIONS)) {
+        if (options.transactionDecoder) {
             return new TransactionLogDecoder();
         }
         text.flush();
-        DecoderClass values = DecoderClass.named(options.valueDecoder(), out);
-        return new PlainDecoder(DecoderClass.named(options.keyDecoder(), out), values);
+        DecoderClass values = decoderClass(options.valueDecoder);
+        return new PlainDecoder(decoderClass(options.keyDecoder), values);
     }
 
-    /** Refuses decoders for records that a cluster with ZooKeeper does not have. */
-    private boolean asksForForeignDecoder() {
-        return isForeign(DumpLogOptions.CLUSTER_METADATA, "the metadata log of KRaft's controllers")
-                || isForeign(DumpLogOptions.REMOTE_METADATA, "the metadata topic of tiered storage");
-    }
-
-    private boolean isForeign(String option, String what) {
-        if (options.has(option)) {
-            err.println("--" + option + " reads " + what + ", which this cluster with ZooKeeper does not have; "
-                    + "--print-data-log shows the contents as text.");
-        }
-        return options.has(option);
+    private DecoderClass decoderClass(String name) {
+        return DecoderClass.named(name == null ? DecoderClass.DEFAULT : name, out);
     }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
@@ -9,10 +11,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.Tool;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -21,25 +20,37 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /**
  * {@code kafka-consumer-groups.sh}: lists, describes and deletes groups and moves them to other offsets. As in Apache's
- * command, a failed request is reported on standard output and the exit status is 0. Only mistakes on the command line
+ * command, a failed request is reported on standard output and the exit status is 0. Most mistakes on the command line
  * give 1.
  */
+@Command(
+        name = "kafka-consumer-groups.sh",
+        description = "Shows how far consumer groups have read, moves them to other offsets, and deletes them.",
+        footer = {
+            "# List the groups",
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --list",
+            "# Show the offset and the lag of a group in each partition",
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group readers",
+            "# Let a group read a topic from its start",
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092"
+                    + " --reset-offsets --group billing --topic orders --to-earliest --execute"
+        })
 public final class ConsumerGroupCommand extends Tool {
-    private static final String PURPOSE = "This tool helps to list all consumer groups, describe a consumer group, "
-            + "delete consumer group info, or reset consumer group offsets.";
     private static final long DEFAULT_TIMEOUT_MS = 5000;
     private static final int NAME_WIDTH = 30;
     private static final int PARTITION_WIDTH = 10;
     private static final int OFFSET_WIDTH = 15;
 
-    private final ConsumerGroupCommandOptions commandLine = new ConsumerGroupCommandOptions();
-    private final Options options = commandLine.given();
+    @Mixin
+    final ConsumerGroupCommandOptions options = new ConsumerGroupCommandOptions();
 
     ConsumerGroupCommand(PrintStream out, PrintStream err) {
-        super("kafka-consumer-groups", out, err);
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -47,49 +58,42 @@ public final class ConsumerGroupCommand extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            commandLine.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
+    public Integer call() throws InterruptedException {
+        options.check(given());
+        try (Admin admin = connect()) {
+            Cluster cluster = new Cluster(admin);
+            if (options.list) {
+                new GroupLister(admin).list(options.state, options.type, out);
+            } else if (options.describe) {
+                describe(cluster);
+            } else if (options.delete) {
+                delete(cluster, groups(admin));
+            } else if (options.reset) {
+                reset(cluster, groups(admin));
+            } else {
+                deleteOffsets(cluster);
             }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            commandLine.check(err);
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (OptionException e) {
-            err.println("Exception in thread \"main\" " + kafkaText(e));
-            hint(
-                    e.getMessage().startsWith("zookeeper ")
-                            ? "groups live on the brokers now: use --bootstrap-server"
-                                    + " localhost:9092 instead of --zookeeper."
-                            : e.hint());
-            return FAILURE;
         }
-        try {
-            execute();
-            return SUCCESS;
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (GroupCommandException e) {
-            return failed(e);
-        } catch (OptionException e) {
-            return failed(GroupCommandException.plain(e.kafkaClass(), e.getMessage(), e.hint()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        }
+        return SUCCESS;
     }
 
-    private int failed(GroupCommandException failure) {
+    /** Apache's command reads most values after its checks, and treats a bad or repeated one like a failed request. */
+    @Override
+    protected int exitCodeAfter(UsageException mistake) {
+        boolean aboutValue = mistake.getMessage().matches("(Cannot parse argument|Found multiple arguments) .*");
+        boolean checkedEarly = options.describe && mistake.getMessage().contains("option state");
+        return aboutValue && !checkedEarly ? SUCCESS : FAILURE;
+    }
+
+    @Override
+    protected int failed(Exception thrown) {
+        if (!(thrown instanceof GroupCommandException failure)) {
+            return super.failed(thrown);
+        }
         out.println("\nError: Executing consumer group command failed due to " + failure.getMessage());
         out.flush();
         err.println(failure.firstLine());
-        if (failure.getCause() instanceof BootstrapException unreachable) {
-            advise(unreachable);
-        } else if (failure.hint() != null) {
+        if (failure.hint() != null) {
             hint(failure.hint());
         } else if (failure.getCause() != null) {
             hint(reason(failure.getCause()));
@@ -102,28 +106,11 @@ public final class ConsumerGroupCommand extends Tool {
         return failure.getCause() instanceof ApiException cause ? cause : failure;
     }
 
-    private void execute() throws InterruptedException {
-        try (Admin admin = connect()) {
-            Cluster cluster = new Cluster(admin);
-            if (options.has(ConsumerGroupCommandOptions.LIST)) {
-                new GroupLister(admin).list(options, out);
-            } else if (options.has(ConsumerGroupCommandOptions.DESCRIBE)) {
-                describe(cluster);
-            } else if (options.has(ConsumerGroupCommandOptions.DELETE)) {
-                delete(cluster, groups(admin));
-            } else if (options.has(ConsumerGroupCommandOptions.RESET)) {
-                reset(cluster, groups(admin));
-            } else {
-                deleteOffsets(cluster);
-            }
-        }
-    }
-
     private Admin connect() {
         Map<String, String> settings = new HashMap<>();
         try {
-            if (options.has("command-config")) {
-                settings.putAll(propertiesFrom(options.value("command-config")));
+            if (options.commandConfig != null) {
+                settings.putAll(propertiesFrom(options.commandConfig));
             }
         } catch (NoSuchFileException e) {
             throw GroupCommandException.wrapped(
@@ -133,11 +120,11 @@ public final class ConsumerGroupCommand extends Tool {
         } catch (IOException e) {
             throw GroupCommandException.wrapped(kafkaText(e), null, null);
         }
-        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, options.value("bootstrap-server"));
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, options.bootstrapServer);
         String timeoutMs =
-                Long.toString(Math.max(0, options.longValue(ConsumerGroupCommandOptions.TIMEOUT, DEFAULT_TIMEOUT_MS)));
+                Long.toString(options.timeoutMs == null ? DEFAULT_TIMEOUT_MS : Math.max(0, options.timeoutMs));
         settings.put(AdminConfig.DEFAULT_API_TIMEOUT_MS, timeoutMs);
-        if (options.has(ConsumerGroupCommandOptions.TIMEOUT)) {
+        if (options.timeoutMs != null) {
             // A user who sets a timeout expects the command to use all of it.
             settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, timeoutMs);
         }
@@ -154,9 +141,7 @@ public final class ConsumerGroupCommand extends Tool {
     }
 
     private Collection<String> groups(Admin admin) throws InterruptedException {
-        return options.has(ConsumerGroupCommandOptions.ALL_GROUPS)
-                ? new GroupLister(admin).all()
-                : options.values(ConsumerGroupCommandOptions.GROUP);
+        return options.allGroups ? new GroupLister(admin).all() : options.groups;
     }
 
     private void describe(Cluster cluster) throws InterruptedException {
@@ -186,7 +171,7 @@ public final class ConsumerGroupCommand extends Tool {
             }
         }
         if (unreachable != null) {
-            advise(unreachable);
+            hint(unreachable);
         }
         if (other != null) {
             hint(reason(other));
@@ -201,13 +186,10 @@ public final class ConsumerGroupCommand extends Tool {
     }
 
     private void deleteOffsets(Cluster cluster) throws InterruptedException {
-        String group = options.value(ConsumerGroupCommandOptions.GROUP);
-        Throwable failure =
-                new GroupDeleter(cluster, out).deleteOffsets(group, options.values(ConsumerGroupCommandOptions.TOPIC));
+        String group = options.groups.get(0);
+        Throwable failure = new GroupDeleter(cluster, out).deleteOffsets(group, options.topics);
         out.flush();
-        if (failure instanceof BootstrapException unreachable) {
-            advise(unreachable);
-        } else if (failure != null && Errors.forException(failure) == Errors.GROUP_ID_NOT_FOUND) {
+        if (failure != null && Errors.forException(failure) == Errors.GROUP_ID_NOT_FOUND) {
             MissingGroups.hints(List.of(group), new GroupLister(cluster.admin()))
                     .forEach(this::hint);
         } else if (failure != null && Errors.forException(failure) == Errors.GROUP_SUBSCRIBED_TO_TOPIC) {
@@ -224,9 +206,12 @@ public final class ConsumerGroupCommand extends Tool {
     private void reset(Cluster cluster, Collection<String> groups) throws InterruptedException {
         OffsetResetter resetter = new OffsetResetter(cluster, options, out);
         Map<String, Map<TopicPartition, Long>> plans = resetter.reset(groups);
-        if (options.has("export")) {
-            boolean oneGroup = options.values(ConsumerGroupCommandOptions.GROUP).size() == 1;
-            out.println(ResetPlanFile.write(plans, oneGroup));
+        if (!options.dryRun && !options.execute) {
+            err.println("WARN: No action will be performed as the --execute option is missing.");
+            hint("add --execute to commit these offsets, or --dry-run to print them without this warning.");
+        }
+        if (options.export) {
+            out.println(ResetPlanFile.write(plans, options.groups.size() == 1));
         } else {
             print(plans);
         }

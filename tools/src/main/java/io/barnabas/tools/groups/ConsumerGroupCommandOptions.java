@@ -1,193 +1,225 @@
 package io.barnabas.tools.groups;
 
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
-import java.io.PrintStream;
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Option;
 
-/** Defines and validates the options of {@code kafka-consumer-groups.sh}. */
+/** The options of {@code kafka-consumer-groups.sh}. */
 final class ConsumerGroupCommandOptions {
-    static final String LIST = "list";
-    static final String DESCRIBE = "describe";
-    static final String DELETE = "delete";
-    static final String RESET = "reset-offsets";
-    static final String DELETE_OFFSETS = "delete-offsets";
-    static final String GROUP = "group";
-    static final String ALL_GROUPS = "all-groups";
-    static final String TOPIC = "topic";
-    static final String STATE = "state";
-    static final String TYPE = "type";
-    static final String TIMEOUT = "timeout";
-    static final String EXECUTE = "execute";
+    /** The options that choose the new offsets of a reset. */
+    static final String[] TARGETS = {
+        "to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "to-current", "shift-by", "from-file"
+    };
 
-    /** In the order in which Apache's command lists them: that of its hash set. */
-    private static final List<String> SCENARIOS = List.of(
-            "to-offset",
-            "to-current",
-            "to-datetime",
-            "from-file",
-            "by-duration",
-            "to-earliest",
-            "to-latest",
-            "shift-by");
+    @Heading("Actions (choose one)")
+    @Option(names = "--list", description = "Print the names of the groups.")
+    boolean list;
 
-    /** In the order in which Apache's command checks for options that exclude each other. */
-    private static final List<String> SCENARIO_CHECKS = List.of(
-            "to-offset",
-            "to-datetime",
-            "by-duration",
-            "to-earliest",
-            "to-latest",
-            "to-current",
-            "shift-by",
-            "from-file");
+    @Option(names = "--describe", description = "Print the offsets and lag of groups, or their members or state.")
+    boolean describe;
 
-    private static final String NOT_EXECUTED = "WARN: No action will be performed as the --execute option is missing."
-            + "In a future major release, the default behavior of this command will be to prompt the user before "
-            + "executing the reset rather than doing a dry run. You should add the --dry-run option explicitly "
-            + "if you are scripting this command and want to keep the current default behavior without prompting.";
+    @Option(names = "--reset-offsets", description = "Move groups to other offsets. Stop their consumers first.")
+    boolean reset;
 
-    private final Options options = model();
+    @Option(
+            names = "--delete-offsets",
+            description = "Forget the offsets of one --group for a --topic that it no longer reads.")
+    boolean deleteOffsets;
 
-    static Options model() {
-        return new Options("kafka-consumer-groups")
-                .flags(LIST, DESCRIBE, DELETE, RESET, DELETE_OFFSETS, "help", "version")
-                .flags(ALL_GROUPS, "all-topics", "dry-run", EXECUTE, "export")
-                .flags("to-earliest", "to-latest", "to-current", "members", "offsets", "verbose")
-                .arguments("bootstrap-server", "command-config", GROUP, TOPIC, TIMEOUT)
-                .arguments("to-offset", "shift-by", "to-datetime", "by-duration", "from-file")
-                .optionalArgument(STATE, "")
-                .optionalArgument(TYPE, "");
-    }
+    @Option(names = "--delete", description = "Delete groups that have no members, with their offsets.")
+    boolean delete;
 
-    /**
-     * @throws OptionException when the command line cannot be read
-     */
-    void parse(String[] args) {
-        options.parse(args);
-        List<String> unavailable = new ArrayList<>();
-        for (String name : List.of("members", "offsets", STATE, TYPE, "verbose")) {
-            if (options.has(name) && !isAvailable(name)) {
-                unavailable.add(name);
-            }
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "MS",
+            description = "Time limit of each call to the brokers, in ms. Default: 5000.")
+    Long timeoutMs;
+
+    @Option(names = "--zookeeper", hidden = true)
+    String zooKeeper;
+
+    @Heading("Which groups and topics")
+    @Option(names = "--group", paramLabel = "NAME", description = "A group to work on. Repeatable.")
+    List<String> groups = new ArrayList<>();
+
+    @Option(names = "--all-groups", description = "Work on every group of the cluster.")
+    boolean allGroups;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME[:N,N]",
+            description =
+                    "A topic whose offsets are reset or deleted. orders:0,2 selects two of its partitions. Repeatable.")
+    List<String> topics = new ArrayList<>();
+
+    @Option(names = "--all-topics", description = "Reset every partition for which the group has an offset.")
+    boolean allTopics;
+
+    @Heading("For --list and --describe")
+    @Option(
+            names = "--state",
+            paramLabel = "STATES",
+            arity = "0..1",
+            description = "With --list: add the state, and show only groups in these states, such as Stable,Empty."
+                    + " With --describe, and without a value: print the state and the coordinator.")
+    String state;
+
+    @Option(
+            names = "--type",
+            paramLabel = "TYPES",
+            arity = "0..1",
+            description = "With --list: add the type, and show only groups of these types: classic, consumer.")
+    String type;
+
+    @Option(
+            names = "--offsets",
+            description = "Describe each partition's offset, lag and consumer. This is the default.")
+    boolean offsets;
+
+    @Option(names = "--members", description = "Describe each member's id, host and number of partitions.")
+    boolean members;
+
+    @Option(names = "--verbose", description = "With --members: also print which partitions each member has.")
+    boolean verbose;
+
+    @Heading("Target of --reset-offsets (choose one)")
+    @Option(names = "--to-earliest", description = "The oldest record that is still there.")
+    boolean toEarliest;
+
+    @Option(names = "--to-latest", description = "The end of the log, which skips all records.")
+    boolean toLatest;
+
+    @Option(names = "--to-current", description = "The committed offset, or the end of the log if there is none.")
+    boolean toCurrent;
+
+    @Option(names = "--to-offset", paramLabel = "OFFSET", description = "This offset, or the nearest one in the log.")
+    Long toOffset;
+
+    @Option(
+            names = "--shift-by",
+            paramLabel = "N",
+            description = "The committed offset plus N. A negative N goes back.")
+    Long shiftBy;
+
+    @Option(
+            names = "--to-datetime",
+            paramLabel = "TIME",
+            description = "The first record since a time such as 2026-09-21T14:13:22.000. It is UTC unless a zone"
+                    + " such as +02:00 follows.")
+    String toDateTime;
+
+    @Option(
+            names = "--by-duration",
+            paramLabel = "DURATION",
+            description = "The first record since this long ago: PT30M is 30 minutes, P7D a week.")
+    String byDuration;
+
+    @Option(
+            names = "--from-file",
+            paramLabel = "FILE",
+            description = "The offsets in a file with lines of [group,]topic,partition,offset.")
+    String fromFile;
+
+    @Heading("For --reset-offsets")
+    @Option(names = "--dry-run", description = "Only print the new offsets. This is the default.")
+    boolean dryRun;
+
+    @Option(names = "--execute", description = "Commit the new offsets.")
+    boolean execute;
+
+    @Option(names = "--export", description = "Print the new offsets in the format of --from-file.")
+    boolean export;
+
+    /** @throws UsageException when the options do not go together */
+    void check(GivenOptions given) {
+        if (zooKeeper != null) {
+            throw new UsageException(
+                    "zookeeper is not a recognized option",
+                    "groups are stored on the brokers: use --bootstrap-server.");
         }
-        if (!unavailable.isEmpty()) {
-            throw OptionException.unavailable(String.join(", ", unavailable));
+        checkReports(given);
+        given.require("bootstrap-server");
+        if (describe) {
+            checkDescribe(given);
         }
-    }
-
-    private boolean isAvailable(String name) {
-        return switch (name) {
-            case STATE -> options.has(DESCRIBE) || options.has(LIST);
-            case TYPE -> options.has(LIST);
-            default -> options.has(DESCRIBE);
-        };
-    }
-
-    Options given() {
-        return options;
-    }
-
-    /**
-     * Reports incompatible options with Apache's messages, in Apache's order.
-     *
-     * @param err where a reset that will not be executed is announced
-     * @throws UsageException when options are incompatible
-     */
-    void check(PrintStream err) {
-        if (!options.has("bootstrap-server")) {
-            throw new UsageException("Missing required argument \"[bootstrap-server]\"");
-        }
-        if (options.has(DESCRIBE)) {
-            checkDescribe();
-        }
-        if (options.has(DELETE)) {
-            // Apache's message lists the options that select groups here. For --describe, it lists the actions.
-            throwUnlessGroups("Option [delete] takes one of these options: [all-groups], [group]");
-            if (options.has(TOPIC)) {
+        if (delete) {
+            requireGroups("delete");
+            if (!topics.isEmpty()) {
                 throw new UsageException(
-                        "The consumer does not support topic-specific offset deletion from a consumer group.");
+                        "The consumer does not support topic-specific offset deletion from a consumer group.",
+                        "--delete-offsets deletes the offsets of one topic.");
             }
         }
-        if (options.has(DELETE_OFFSETS) && !(options.has(GROUP) && options.has(TOPIC))) {
-            throw new UsageException("Option [delete-offsets] takes the following options: [all-groups], [group]");
+        if (deleteOffsets) {
+            given.require("group", "topic");
+            if (groups.size() > 1) {
+                throw new UsageException("Found multiple arguments for option group, but you asked for only one");
+            }
         }
-        if (options.has(RESET)) {
-            checkReset(err);
+        if (reset) {
+            checkReset(given);
         }
-        throwIfBoth(GROUP, List.of(ALL_GROUPS));
-        throwIfBoth(GROUP, List.of(LIST));
-        throwIfBoth(TOPIC, List.of(DESCRIBE, LIST));
-        checkAction();
-    }
-
-    private void checkAction() {
-        int actions = 0;
-        for (String action : List.of(LIST, DESCRIBE, DELETE, RESET, DELETE_OFFSETS)) {
-            actions += options.has(action) ? 1 : 0;
-        }
-        if (actions != 1) {
+        given.exclude("group", "all-groups", "list");
+        given.exclude("topic", "describe", "list");
+        if (given.among("list", "describe", "delete", "reset-offsets", "delete-offsets")
+                        .size()
+                != 1) {
             throw new UsageException("Command must include exactly one action: --list, --describe, --delete, "
                     + "--reset-offsets, --delete-offsets");
         }
     }
 
-    private void checkDescribe() {
-        throwUnlessGroups(
-                "Option [describe] takes one of these options: [reset-offsets], [describe], [delete], [list]");
-        int reports = 0;
-        for (String report : List.of("members", "offsets", STATE)) {
-            reports += options.has(report) ? 1 : 0;
+    private void checkReports(GivenOptions given) {
+        List<String> misplaced = given.among("members", "offsets", "state", "type", "verbose");
+        if (list) {
+            misplaced.removeAll(List.of("state", "type"));
         }
-        if (reports > 1) {
+        if (describe) {
+            misplaced.retainAll(List.of("type"));
+        }
+        if (!misplaced.isEmpty()) {
+            throw new UsageException(
+                    "Option(s) " + misplaced + " are unavailable given other options on the command line",
+                    "--list takes --state and --type; --describe takes --offsets, --members, --verbose and --state.");
+        }
+    }
+
+    private void checkDescribe(GivenOptions given) {
+        requireGroups("describe");
+        if (given.among("members", "offsets", "state").size() > 1) {
             throw new UsageException(
                     "Option [describe] takes at most one of these options: [members], [offsets], [state]");
         }
-        if (options.has(STATE) && !options.value(STATE).isEmpty()) {
+        if (state != null && !state.isEmpty()) {
             throw new UsageException("Option [describe] does not take a value for [state]");
         }
     }
 
-    private void checkReset(PrintStream err) {
-        if (options.has("dry-run") && options.has(EXECUTE)) {
+    private void checkReset(GivenOptions given) {
+        if (dryRun && execute) {
             throw new UsageException("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
         }
-        if (!options.has("dry-run") && !options.has(EXECUTE)) {
-            err.println(NOT_EXECUTED);
-        }
-        throwUnlessGroups("Option [reset-offsets] takes one of these options: [all-groups], [group]");
-        for (String scenario : SCENARIO_CHECKS) {
-            List<String> others = new ArrayList<>(SCENARIOS);
-            others.remove(scenario);
-            throwIfBoth(scenario, others);
+        requireGroups("reset-offsets");
+        // As in Apache's command, a missing target is a mistake only once there is a group to move.
+        if (!given.among(TARGETS).isEmpty()) {
+            given.requireOne(TARGETS);
         }
     }
 
-    private void throwUnlessGroups(String message) {
-        if (!options.has(GROUP) && !options.has(ALL_GROUPS)) {
-            throw new UsageException(message);
+    private void requireGroups(String action) {
+        if (groups.isEmpty() && !allGroups) {
+            throw new UsageException("Option [" + action + "] takes one of these options: [all-groups], [group]");
         }
-    }
-
-    private void throwIfBoth(String option, List<String> others) {
-        if (!options.has(option)) {
-            return;
-        }
-        for (String other : others) {
-            if (options.has(other)) {
-                throw new UsageException("Option \"[" + option + "]\" can't be used with option \"[" + other + "]\"");
-            }
-        }
-    }
-
-    /** The error if a reset has no target. */
-    static UsageException noScenario() {
-        StringBuilder names = new StringBuilder();
-        for (String scenario : SCENARIOS) {
-            names.append(names.length() == 0 ? "[" : ", [").append(scenario).append(']');
-        }
-        return new UsageException("Option '[reset-offsets]' requires one of the following scenarios: [" + names + "]");
     }
 }

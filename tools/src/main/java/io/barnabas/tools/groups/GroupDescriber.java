@@ -4,7 +4,6 @@ import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.Options;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,14 +32,14 @@ final class GroupDescriber {
         this.err = err;
     }
 
-    void describe(Collection<String> groups, Options options) throws InterruptedException {
-        if (options.has("members")) {
+    void describe(Collection<String> groups, ConsumerGroupCommandOptions options) throws InterruptedException {
+        if (options.members) {
             for (ConsumerGroupDescription group :
                     descriptions(cluster.askDescriptions(groups)).values()) {
                 announce(group);
-                printMembers(group, options.has("verbose"));
+                printMembers(group, options.verbose);
             }
-        } else if (options.has(ConsumerGroupCommandOptions.STATE)) {
+        } else if (options.state != null) {
             for (ConsumerGroupDescription group :
                     descriptions(cluster.askDescriptions(groups)).values()) {
                 announce(group);

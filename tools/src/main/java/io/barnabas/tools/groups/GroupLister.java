@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupListing;
 import io.barnabas.clients.admin.ConsumerGroupState;
@@ -9,8 +10,6 @@ import io.barnabas.clients.admin.ListConsumerGroupsResult;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,18 +36,16 @@ final class GroupLister {
         this.admin = admin;
     }
 
-    void list(Options options, PrintStream out) throws InterruptedException {
-        boolean states = options.has(ConsumerGroupCommandOptions.STATE);
-        boolean types = options.has(ConsumerGroupCommandOptions.TYPE);
+    /** Each filter has names with commas between them. It is empty for all groups, and null to omit its column. */
+    void list(String stateNames, String typeNames, PrintStream out) throws InterruptedException {
+        boolean states = stateNames != null;
+        boolean types = typeNames != null;
         if (!states && !types) {
             all().forEach(out::println);
             return;
         }
-        Set<GroupType> wantedTypes =
-                types ? types(options.value(ConsumerGroupCommandOptions.TYPE)) : EnumSet.noneOf(GroupType.class);
-        Set<ConsumerGroupState> wantedStates = states
-                ? states(options.value(ConsumerGroupCommandOptions.STATE))
-                : EnumSet.noneOf(ConsumerGroupState.class);
+        Set<GroupType> wantedTypes = types(types ? typeNames : "");
+        Set<ConsumerGroupState> wantedStates = states(states ? stateNames : "");
         print(listings(new ListConsumerGroupsOptions(wantedStates, wantedTypes), false), types, states, out);
     }
 

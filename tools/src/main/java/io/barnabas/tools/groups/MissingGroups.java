@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.Spelling;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
 import java.util.Collection;
@@ -19,7 +20,7 @@ final class MissingGroups {
         Collection<String> known = lister.all();
         Set<String> hints = new LinkedHashSet<>();
         for (String group : missing) {
-            String meant = Hints.nearest(group, known);
+            String meant = Spelling.nearest(group, known);
             if (group.indexOf(',') > 0) {
                 hints.add("several groups are given as --group " + String.join(" --group ", group.split(",")) + ".");
             } else {

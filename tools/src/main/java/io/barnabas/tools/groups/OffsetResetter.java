@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
@@ -8,8 +9,6 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,11 +27,11 @@ final class OffsetResetter {
     private static final String COMMIT_CALL = "offsetCommit(api=FIND_COORDINATOR)";
 
     private final Cluster cluster;
-    private final Options options;
+    private final ConsumerGroupCommandOptions options;
     private final PrintStream out;
     private final Set<String> hints = new LinkedHashSet<>();
 
-    OffsetResetter(Cluster cluster, Options options, PrintStream out) {
+    OffsetResetter(Cluster cluster, ConsumerGroupCommandOptions options, PrintStream out) {
         this.cluster = cluster;
         this.options = options;
         this.out = out;
@@ -52,7 +51,7 @@ final class OffsetResetter {
             ConsumerGroupDescription description = Cluster.get(each.getValue(), Cluster.DESCRIBE_CALL);
             if (description.state() == ConsumerGroupState.EMPTY || description.state() == ConsumerGroupState.DEAD) {
                 Map<TopicPartition, Long> plan = plan(group, partitions(group));
-                if (options.has(ConsumerGroupCommandOptions.EXECUTE)) {
+                if (options.execute) {
                     commit(group, plan);
                 }
                 plans.put(group, plan);
@@ -79,13 +78,13 @@ final class OffsetResetter {
     }
 
     private Collection<TopicPartition> partitions(String group) throws InterruptedException {
-        if (options.has("all-topics")) {
+        if (options.allTopics) {
             return KafkaOrder.of(cluster.committed(group).keySet());
         }
-        if (options.has(ConsumerGroupCommandOptions.TOPIC)) {
-            return partitions(options.values(ConsumerGroupCommandOptions.TOPIC));
+        if (!options.topics.isEmpty()) {
+            return partitions(options.topics);
         }
-        if (!options.has("from-file")) {
+        if (options.fromFile == null) {
             throw new UsageException("One of the reset scopes should be defined: --all-topics, --topic.");
         }
         return List.of();
@@ -114,38 +113,39 @@ final class OffsetResetter {
 
     private Map<TopicPartition, Long> plan(String group, Collection<TopicPartition> partitions)
             throws InterruptedException {
-        if (options.has("to-offset")) {
-            long offset = options.longValue("to-offset", 0);
+        if (options.toOffset != null) {
+            long offset = options.toOffset;
             throwIfTwice(partitions, Long.toString(offset));
             Map<TopicPartition, Long> wanted = new HashMap<>();
             partitions.forEach(partition -> wanted.put(partition, offset));
             return ordered(withinLog(wanted));
         }
-        if (options.has("to-earliest")) {
+        if (options.toEarliest) {
             throwIfTwice(partitions, "earliest");
             return ordered(cluster.offsets(partitions, OffsetSpec.EARLIEST));
         }
-        if (options.has("to-latest")) {
+        if (options.toLatest) {
             throwIfTwice(partitions, "latest");
             return ordered(cluster.offsets(partitions, OffsetSpec.LATEST));
         }
-        if (options.has("shift-by")) {
+        if (options.shiftBy != null) {
             return ordered(withinLog(shifted(cluster.committed(group), partitions)));
         }
-        if (options.has("to-datetime")) {
-            return ordered(atTime(partitions, Times.ofDateTime(options.value("to-datetime"))));
+        if (options.toDateTime != null) {
+            return ordered(atTime(partitions, Times.ofDateTime(options.toDateTime)));
         }
-        if (options.has("by-duration")) {
-            return ordered(atTime(partitions, Times.before(options.value("by-duration"))));
+        if (options.byDuration != null) {
+            return ordered(atTime(partitions, Times.before(options.byDuration)));
         }
-        if (options.has("from-file")) {
+        if (options.fromFile != null) {
             return fromFile(group);
         }
-        if (options.has("to-current")) {
+        if (options.toCurrent) {
             throwIfTwice(partitions, "current");
             return current(cluster.committed(group), partitions);
         }
-        throw ConsumerGroupCommandOptions.noScenario();
+        throw new UsageException(
+                "One of --" + String.join(", --", ConsumerGroupCommandOptions.TARGETS) + " is required");
     }
 
     private static void throwIfTwice(Collection<TopicPartition> partitions, String target) {
@@ -172,13 +172,12 @@ final class OffsetResetter {
             Map<TopicPartition, OffsetAndMetadata> committed, Collection<TopicPartition> partitions) {
         Map<TopicPartition, Long> wanted = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            long shift = options.longValue("shift-by", 0);
             OffsetAndMetadata now = committed.get(partition);
             if (now == null) {
                 throw new UsageException("Cannot shift offset for partition " + partition
                         + " since there is no current committed offset");
             }
-            long target = shifted(now.offset(), shift);
+            long target = shifted(now.offset(), options.shiftBy);
             throwIfTwice(
                     wanted.containsKey(partition) ? List.of(partition, partition) : List.of(), Long.toString(target));
             wanted.put(partition, target);
@@ -261,8 +260,8 @@ final class OffsetResetter {
     }
 
     private Map<TopicPartition, Long> fromFile(String group) throws InterruptedException {
-        String file = options.value("from-file");
-        List<String> groups = options.values(ConsumerGroupCommandOptions.GROUP);
+        String file = options.fromFile;
+        List<String> groups = options.groups;
         Map<TopicPartition, Long> wanted = ResetPlanFile.read(file, groups).get(group);
         if (wanted == null) {
             out.println("\nError: No reset plan for group " + group + " found");

@@ -1,7 +1,7 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.barnabas.tools.groups;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.Options;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -32,32 +31,31 @@ final class StreamsOffsets {
     }
 
     /** The offset of each partition for the options of the command; the earliest one by default. */
-    Map<TopicPartition, Long> of(Collection<TopicPartition> partitions, Options options) throws InterruptedException {
-        if (options.has("to-offset")) {
+    Map<TopicPartition, Long> of(Collection<TopicPartition> partitions, StreamsResetterOptions options)
+            throws InterruptedException {
+        if (options.toOffset != null) {
             Map<TopicPartition, Long> wanted = new HashMap<>();
-            long offset = options.longValue("to-offset", 0);
-            partitions.forEach(partition -> wanted.put(partition, offset));
+            partitions.forEach(partition -> wanted.put(partition, options.toOffset));
             return withinLog(partitions, wanted);
         }
-        if (options.has("to-latest")) {
+        if (options.toLatest) {
             return cluster.offsets(partitions, OffsetSpec.LATEST);
         }
-        if (options.has("shift-by")) {
-            long shift = options.longValue("shift-by", 0);
+        if (options.shiftBy != null) {
             Map<TopicPartition, Long> wanted = current(partitions);
-            wanted.replaceAll((partition, offset) -> OffsetResetter.shifted(offset, shift));
+            wanted.replaceAll((partition, offset) -> OffsetResetter.shifted(offset, options.shiftBy));
             return withinLog(partitions, wanted);
         }
-        if (options.has("to-datetime")) {
-            return atTime(partitions, explained(() -> Times.ofDateTime(options.value("to-datetime"))));
+        if (options.toDateTime != null) {
+            return atTime(partitions, explained(() -> Times.ofDateTime(options.toDateTime)));
         }
-        if (options.has("by-duration")) {
-            return atTime(partitions, Times.before(options.value("by-duration")));
+        if (options.byDuration != null) {
+            return atTime(partitions, Times.before(options.byDuration));
         }
-        if (options.has("from-file")) {
+        if (options.fromFile != null) {
             // Partitions that the file does not name stay where they are.
             Map<TopicPartition, Long> wanted = current(partitions);
-            explained(() -> read(options.value("from-file"))).forEach(wanted::replace);
+            explained(() -> read(options.fromFile)).forEach(wanted::replace);
             return withinLog(partitions, wanted);
         }
         return cluster.offsets(partitions, OffsetSpec.EARLIEST);

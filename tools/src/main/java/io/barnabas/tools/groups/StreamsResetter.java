@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -8,11 +9,8 @@ import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
-import io.barnabas.tools.UsageException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,35 +23,33 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /**
  * {@code kafka-streams-application-reset.sh}: lets a Kafka Streams application process its input again. It moves the offsets of
  * the input topics and deletes the internal topics.
  */
+@Command(
+        name = "kafka-streams-application-reset.sh",
+        description = "Lets a stopped Kafka Streams application process its input again: it moves the offsets"
+                + " and deletes the internal topics. The state directories of the application stay.",
+        footer = {
+            "# See what a reset would change",
+            "kafka-streams-application-reset.sh --bootstrap-server localhost:9092"
+                    + " --application-id totals --input-topics orders --dry-run",
+            "# Process the records of the last hour again",
+            "kafka-streams-application-reset.sh --bootstrap-server localhost:9092"
+                    + " --application-id totals --input-topics orders --by-duration PT1H"
+        })
 public final class StreamsResetter extends AdminTool {
-    private static final String USAGE = "kafka-streams-application-reset";
     private static final String ERROR = "ERROR: ";
-    private static final String APPLICATION = "application-id";
-    private static final String BOOTSTRAP = "bootstrap-server";
-    private static final String OLD_BOOTSTRAP = "bootstrap-servers";
-    private static final String INPUT = "input-topics";
-    private static final String INTERMEDIATE = "intermediate-topics";
-    private static final String INTERNAL = "internal-topics";
-    /** At most one of these can be given. */
-    private static final List<String> POSITIONS =
-            List.of("to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "from-file", "shift-by");
 
-    private final Options options = model();
+    @Mixin
+    final StreamsResetterOptions options = new StreamsResetterOptions();
 
     StreamsResetter(PrintStream out, PrintStream err) {
-        super(USAGE, out, err);
-    }
-
-    static Options model() {
-        return new Options(USAGE)
-                .flags("dry-run", "force", "help", "to-earliest", "to-latest", "version")
-                .arguments(APPLICATION, BOOTSTRAP, OLD_BOOTSTRAP, "config-file", INPUT, INTERMEDIATE, INTERNAL)
-                .arguments("by-duration", "from-file", "shift-by", "to-datetime", "to-offset");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -61,91 +57,55 @@ public final class StreamsResetter extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            options.parse(args);
-            if (options.has("help")) {
-                return printUsage(usage(USAGE + "-purpose") + "\n");
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            check();
-        } catch (UsageException | OptionException e) {
-            return printUsage(e);
-        }
-        String servers = options.value(options.has(BOOTSTRAP) ? BOOTSTRAP : OLD_BOOTSTRAP, "localhost:9092");
-        try (Admin admin = connect(servers, options.value("config-file"), null)) {
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+        options.check(given());
+        try (Admin admin = connect(options.servers(), options.configFile, null)) {
             return reset(new Cluster(admin));
-        } catch (GroupCommandException e) {
-            return explain(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        } catch (IOException | ExecutionException | RuntimeException e) {
-            out.flush();
-            err.println(ERROR + kafkaText(e));
-            hint(e);
-            return FAILURE;
         }
     }
 
-    private void check() {
-        if (!options.has(APPLICATION)) {
-            throw new UsageException("Missing required option(s) [" + APPLICATION + "]");
-        }
-        List<String> given = POSITIONS.stream().filter(options::has).toList();
-        if (given.size() > 1) {
-            throw new UsageException(
-                    "Option \"[" + given.get(0) + "]\" can't be used with option \"[" + given.get(1) + "]\"");
-        }
-    }
-
-    private int explain(GroupCommandException failure) {
-        out.flush();
-        // Apache's other group command wraps these exceptions once more.
-        err.println(ERROR + failure.firstLine().replaceFirst("^java\\.lang\\.RuntimeException: ", ""));
-        if (failure.getCause() instanceof BootstrapException unreachable) {
-            advise(unreachable);
+    @Override
+    protected int failed(Exception failure) {
+        if (failure instanceof GroupCommandException own) {
+            // Apache's other group command wraps these exceptions once more.
+            err.println(ERROR + own.firstLine().replaceFirst("^java\\.lang\\.RuntimeException: ", ""));
         } else {
-            hint(failure.hint());
+            err.println(ERROR + kafkaText(failure));
         }
+        hint(failure.getCause() instanceof BootstrapException unreachable ? unreachable : unwrap(failure));
         return FAILURE;
     }
 
     private int reset(Cluster cluster) throws InterruptedException, ExecutionException {
-        String group = options.value(APPLICATION);
-        boolean dryRun = options.has("dry-run");
-        removeMembers(cluster, group, dryRun);
-        if (dryRun) {
+        String group = options.applicationId;
+        removeMembers(cluster, group);
+        if (options.dryRun) {
             out.println("----Dry run displays the actions which will be performed when running Streams Reset Tool----");
         }
         Set<String> topics = cluster.admin().listTopics(false).get().keySet();
-        boolean complete = moveOffsets(cluster, group, topics, dryRun);
-        deleteInternalTopics(cluster.admin(), StreamsInternalTopics.of(group, topics), dryRun);
+        boolean complete = moveOffsets(cluster, group, topics);
+        deleteInternalTopics(cluster.admin(), StreamsInternalTopics.of(group, topics));
         return complete ? SUCCESS : FAILURE;
     }
 
     /** Apache's command removes the members even in a dry run. */
-    private void removeMembers(Cluster cluster, String group, boolean dryRun)
-            throws InterruptedException, ExecutionException {
+    private void removeMembers(Cluster cluster, String group) throws InterruptedException, ExecutionException {
         ConsumerGroupDescription description =
                 Cluster.get(cluster.askDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
         if (description.members().isEmpty()) {
             return;
         }
-        if (!options.has("force")) {
+        if (!options.force) {
             throw new ToolException(
                     "java.lang.IllegalStateException",
                     "Consumer group '" + group + "' is still active and has following members: "
                             + description.members().stream()
                                     .map(StreamsResetter::text)
                                     .toList()
-                            + ". Make sure to stop all running application instances before running the reset tool."
-                            + " You can use option '--force' to remove active members from the group.");
+                            + ". Stop the application and try again. --force removes members that were killed.");
         }
         out.println("Force deleting all active members in the group: " + group);
-        if (!dryRun) {
+        if (!options.dryRun) {
             cluster.admin()
                     .removeAllMembersFromConsumerGroup(group, "kafka-streams-application-reset.sh --force")
                     .get();
@@ -162,10 +122,9 @@ public final class StreamsResetter extends AdminTool {
     }
 
     /** Returns whether all topics exist. */
-    private boolean moveOffsets(Cluster cluster, String group, Set<String> topics, boolean dryRun)
-            throws InterruptedException {
-        List<String> input = names(INPUT);
-        List<String> intermediate = names(INTERMEDIATE);
+    private boolean moveOffsets(Cluster cluster, String group, Set<String> topics) throws InterruptedException {
+        List<String> input = new ArrayList<>(options.inputTopics);
+        List<String> intermediate = new ArrayList<>(options.intermediateTopics);
         if (input.isEmpty() && intermediate.isEmpty()) {
             out.println("No input or intermediate topics specified. Skipping seek.");
             return true;
@@ -191,18 +150,12 @@ public final class StreamsResetter extends AdminTool {
             offsets.putAll(cluster.offsets(partitions(cluster, intermediate), OffsetSpec.LATEST));
         }
         if (!offsets.isEmpty()) {
-            if (!dryRun) {
+            if (!options.dryRun) {
                 commit(cluster, group, offsets);
             }
             out.println("Done.");
         }
         return complete;
-    }
-
-    private List<String> names(String option) {
-        return options.values(option).stream()
-                .flatMap(topics -> List.of(topics.split(",")).stream())
-                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private boolean reportMissing(String kind, String label, List<String> wanted, Set<String> topics) {
@@ -246,18 +199,16 @@ public final class StreamsResetter extends AdminTool {
         }
     }
 
-    private void deleteInternalTopics(Admin admin, List<String> inferred, boolean dryRun) throws InterruptedException {
-        List<String> topics = names(INTERNAL);
+    private void deleteInternalTopics(Admin admin, List<String> inferred) throws InterruptedException {
+        List<String> topics = options.internalTopics;
         if (!inferred.containsAll(topics)) {
             throw ToolException.illegal("Invalid topic specified in the --internal-topics option."
-                    + " Ensure that the topics specified are all internal topics."
-                    + " Do a dry run without the --internal-topics option to see the list of all internal topics that can"
-                    + " be deleted.");
+                    + " The application's internal topics are " + inferred + ".");
         }
         boolean specified = !topics.isEmpty();
         Collection<String> deleted = specified ? topics : inferred;
         out.println("Deleting " + (specified ? "specified" : "inferred") + " internal topics " + deleted);
-        if (!dryRun) {
+        if (!options.dryRun) {
             delete(admin, deleted);
         }
         out.println("Done.");

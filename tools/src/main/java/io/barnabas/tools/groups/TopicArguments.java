@@ -1,7 +1,7 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,13 @@
 package io.barnabas.tools.jmx;
 
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.MalformedURLException;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
 import java.util.Date;
@@ -23,27 +25,84 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import javax.rmi.ssl.SslRMIClientSocketFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-jmx.sh}: prints JMX values once or repeatedly. */
+@Command(
+        name = "kafka-jmx.sh",
+        description = "Prints the JMX metrics of a running broker or another Java process, once or repeatedly.",
+        footer = {
+            "# Print how many records a broker has received. It was started with JMX_PORT=9999",
+            "kafka-jmx.sh --jmx-url service:jmx:rmi:///jndi/rmi://localhost:9999/jmxrmi --object-name kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec --attributes Count --one-time",
+            "# Print all metrics of the replica manager, one on each line",
+            "kafka-jmx.sh --jmx-url service:jmx:rmi:///jndi/rmi://localhost:9999/jmxrmi --object-name 'kafka.server:type=ReplicaManager,*' --report-format properties --one-time"
+        })
 public final class JmxTool extends Tool {
-    private static final String PURPOSE = "Dump JMX values to standard output.";
-    private static final String DEFAULT_URL = "service:jmx:rmi:///jndi/rmi://:9999/jmxrmi";
-    private static final int DEFAULT_INTERVAL_MS = 2_000;
     private static final long PATIENCE_MS = 10_000;
     private static final long RETRY_PAUSE_MS = 100;
 
-    private final Options options = model();
+    @Heading("Connection")
+    @Option(
+            names = "--jmx-url",
+            paramLabel = "URL",
+            description = "The address of the process. Default: port 9999 of this machine.")
+    String jmxUrl = "service:jmx:rmi:///jndi/rmi://:9999/jmxrmi";
+
+    @Option(
+            names = "--jmx-auth-prop",
+            paramLabel = "USER=PASSWORD",
+            description = "Log in with this name and password.")
+    String login;
+
+    @Option(
+            names = "--jmx-ssl-enable",
+            paramLabel = "true|false",
+            description = "Whether the RMI registry uses TLS. Default: ${DEFAULT-VALUE}.")
+    String tls = "false";
+
+    @Heading("Which values")
+    @Option(
+            names = "--object-name",
+            paramLabel = "NAME",
+            description = "The name of an MBean, or a pattern with *. Repeatable. Default: all.")
+    List<String> objectNames = new ArrayList<>();
+
+    @Option(
+            names = "--attributes",
+            paramLabel = "NAMES",
+            description = "Attributes, separated by commas. Each MBean must have all of them. Default: all.")
+    String attributeNames;
+
+    @Option(names = "--wait", description = "Wait up to 10 s until the MBeans exist. It does not wait for patterns.")
+    boolean waitForObjects;
+
+    @Heading("Output")
+    @Option(names = "--one-time", description = "Print the values once and exit. A value after this option is ignored.")
+    boolean oneTime;
+
+    @Option(
+            names = "--reporting-interval",
+            paramLabel = "MS",
+            description =
+                    "The pause between two reports, in ms. A negative one means --one-time. Default: ${DEFAULT-VALUE}.")
+    int intervalMs = 2000;
+
+    @Option(
+            names = "--report-format",
+            paramLabel = "FORMAT",
+            description =
+                    "original prints a header and one line per report. properties, csv and tsv print one line per value. Default: ${DEFAULT-VALUE}.")
+    String reportFormat = "original";
+
+    @Option(
+            names = "--date-format",
+            paramLabel = "PATTERN",
+            description = "The form of the time, such as HH:mm:ss (SimpleDateFormat). Default: ms since 1970.")
+    String dateFormat;
 
     JmxTool(PrintStream out, PrintStream err) {
-        super("kafka-jmx", out, err);
-    }
-
-    static Options model() {
-        return new Options("kafka-jmx")
-                .flags("help", "version", "wait")
-                .arguments("attributes", "date-format", "jmx-auth-prop", "jmx-ssl-enable", "jmx-url", "object-name")
-                .arguments("report-format", "reporting-interval")
-                .optionalArgument("one-time", "true");
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -51,39 +110,37 @@ public final class JmxTool extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        try {
-            if (args.length == 0) {
-                return printUsage(PURPOSE);
-            }
-            options.parse(args);
-            if (options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            return report();
-        } catch (TerseException | OptionException | IllegalArgumentException | IOException | JMException e) {
-            err.println(e.getMessage());
-            hint(e instanceof TerseException terse ? terse.hint() : null);
-            return FAILURE;
+    public Integer call() throws IOException, JMException {
+        if (given().words().isEmpty()) {
+            throw new UsageException("At least one option is required, such as --object-name");
         }
+        SimpleDateFormat dates;
+        List<ObjectName> names;
+        JMXServiceURL address;
+        try {
+            dates = dateFormat == null ? null : new SimpleDateFormat(dateFormat, Locale.getDefault());
+            names = names();
+            address = new JMXServiceURL(jmxUrl);
+        } catch (IllegalArgumentException | MalformedObjectNameException | MalformedURLException e) {
+            throw new UsageException(e.getMessage());
+        }
+        return report(address, names, dates);
     }
 
-    private int report() throws IOException, JMException {
-        int intervalMs = options.intValue("reporting-interval", DEFAULT_INTERVAL_MS);
-        boolean once = options.has("one-time") || intervalMs < 0;
-        String dateFormat = options.value("date-format");
-        SimpleDateFormat dates = dateFormat == null ? null : new SimpleDateFormat(dateFormat, Locale.getDefault());
-        ReportFormat format = ReportFormat.of(options.value("report-format", "original"));
-        List<ObjectName> names = names();
-        List<String> attributes =
-                options.has("attributes") ? List.of(options.value("attributes").split(",")) : List.of();
+    @Override
+    protected int failed(Exception failure) {
+        err.println(failure.getMessage());
+        hint(failure);
+        return FAILURE;
+    }
 
-        try (JMXConnector connector = connect(new JMXServiceURL(options.value("jmx-url", DEFAULT_URL)))) {
+    private int report(JMXServiceURL address, List<ObjectName> names, SimpleDateFormat dates)
+            throws IOException, JMException {
+        ReportFormat format = ReportFormat.of(reportFormat);
+        List<String> attributes = attributeNames == null ? List.of() : List.of(attributeNames.split(","));
+        try (JMXConnector connector = connect(address)) {
             MBeanQuery query = new MBeanQuery(connector.getMBeanServerConnection(), names, attributes);
-            if (options.has("wait")) {
+            if (waitForObjects) {
                 awaitObjects(query);
             }
             SortedMap<String, Object> values = query.read();
@@ -104,7 +161,7 @@ public final class JmxTool extends Tool {
                     format.print(out, dates == null ? now() : dates.format(new Date()), values);
                     out.flush();
                 }
-                if (once) {
+                if (oneTime || intervalMs < 0) {
                     return SUCCESS;
                 }
                 pause(intervalMs);
@@ -119,7 +176,7 @@ public final class JmxTool extends Tool {
 
     private List<ObjectName> names() throws MalformedObjectNameException {
         List<ObjectName> names = new ArrayList<>();
-        for (String name : options.values("object-name")) {
+        for (String name : objectNames) {
             names.add(new ObjectName(name));
         }
         return names;
@@ -150,10 +207,9 @@ public final class JmxTool extends Tool {
 
     private Map<String, Object> environment() {
         Map<String, Object> environment = new HashMap<>();
-        if (Boolean.parseBoolean(options.value("jmx-ssl-enable"))) {
+        if (Boolean.parseBoolean(tls)) {
             environment.put("com.sun.jndi.rmi.factory.socket", new SslRMIClientSocketFactory());
         }
-        String login = options.value("jmx-auth-prop");
         if (login != null) {
             environment.put(JMXConnector.CREDENTIALS, login.split("=", 2));
         }

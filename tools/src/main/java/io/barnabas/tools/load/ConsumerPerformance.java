@@ -1,6 +1,6 @@
 package io.barnabas.tools.load;
 
-import io.barnabas.clients.BootstrapException;
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRebalanceListener;
@@ -8,26 +8,37 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.Tool;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-consumer-perf-test.sh}: reads records and prints the throughput. */
+@Command(
+        name = "kafka-consumer-perf-test.sh",
+        description = "Measures how fast one consumer reads a topic.",
+        footer = {
+            "# Read up to a million records, and stop when none has come for 5 seconds",
+            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --messages 1000000 --timeout 5000",
+            "# The same with fetches of 4 MiB, and with the totals as metrics",
+            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --messages 1000000 --timeout 5000 --fetch-size 4194304 --print-metrics"
+        })
 public final class ConsumerPerformance extends Tool {
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final ConsumerPerformanceOptions commandLine = new ConsumerPerformanceOptions();
+    @Mixin
+    final ConsumerPerformanceOptions options = new ConsumerPerformanceOptions();
+
     private final Progress progress;
 
     ConsumerPerformance(PrintStream out, PrintStream err, Progress progress) {
-        super("kafka-consumer-perf-test", out, err);
+        super(Syntax.JOPT, out, err);
         this.progress = progress;
     }
 
@@ -36,73 +47,48 @@ public final class ConsumerPerformance extends Tool {
     }
 
     @Override
-    public int run(String[] args) {
-        Options options = commandLine.given();
-        try {
-            options.parse(args);
-            boolean asked = options.has("help") || options.has("version");
-            if (!asked) {
-                commandLine.checkServers();
-            }
-            if (options.has("threads") || options.has("num-fetch-threads")) {
-                out.println("WARNING: option [threads] and [num-fetch-threads] have been deprecated and will be"
-                        + " ignored by the test");
-            }
-            if (asked) {
-                return options.has("help")
-                        ? printUsage("This tool is used to verify the consumer performance.")
-                        : printVersion();
-            }
-            commandLine.check();
-        } catch (UsageException e) {
-            return printUsage(e.getMessage());
-        } catch (OptionException e) {
-            return printUsage(e);
-        }
-        try {
-            measure();
-            return SUCCESS;
-        } catch (BootstrapException e) {
-            advise(e);
-        } catch (IOException | RuntimeException e) {
-            Traces.print(this, e);
-        }
-        return FAILURE;
+    protected int failed(Exception failure) {
+        return Traces.print(this, failure);
     }
 
-    private void measure() throws IOException {
-        if (!commandLine.hideHeader()) {
-            ConsumptionStats.printHeader(out, commandLine.showDetailedStats());
+    @Override
+    public Integer call() throws IOException {
+        options.check();
+        SimpleDateFormat dateFormat = options.dateFormat();
+        if (options.threads != null || options.fetchThreads != null) {
+            out.println("WARNING: option [threads] and [num-fetch-threads] have been deprecated and will be"
+                    + " ignored by the test");
         }
-        long wanted = commandLine.messages();
-        Map<String, String> settings = commandLine.consumerSettings();
+        if (!options.hideHeader) {
+            ConsumptionStats.printHeader(out, options.showDetailedStats);
+        }
+        long wanted = options.messages;
+        Map<String, String> settings = options.consumerSettings();
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(settings, Deserializers.byteArray())) {
-            ConsumptionStats stats = new ConsumptionStats(out, commandLine.dateFormat(), System.currentTimeMillis());
+            ConsumptionStats stats = new ConsumptionStats(out, dateFormat, System.currentTimeMillis());
             consume(consumer, wanted, stats);
             long endMs = System.currentTimeMillis();
             progress.end();
             if (stats.messages() < wanted) {
                 out.println("WARNING: Exiting before consuming the expected number of messages: timeout ("
-                        + commandLine.timeoutMs()
-                        + " ms) exceeded. You can use the --timeout option to increase the timeout.");
+                        + options.timeoutMs + " ms) exceeded.");
+                hint("ask for fewer --messages, or wait longer with --timeout.");
             }
-            if (!commandLine.showDetailedStats()) {
+            if (!options.showDetailedStats) {
                 stats.printTotal(endMs);
             }
-            if (commandLine.printMetrics()) {
+            if (options.printMetrics) {
                 stats.metrics(settings.get(ClientConfigs.CLIENT_ID)).print(out);
             }
+            return SUCCESS;
         }
     }
 
     private void consume(Consumer<byte[], byte[]> consumer, long wanted, ConsumptionStats stats) {
-        long timeoutMs = commandLine.timeoutMs();
-        long intervalMs = commandLine.reportingIntervalMs();
-        boolean detailed = commandLine.showDetailedStats();
-        consumer.subscribe(List.of(commandLine.topic()), new Rebalances(stats));
+        consumer.subscribe(List.of(options.topic), new Rebalances(stats));
         long nowMs = System.currentTimeMillis();
         long lastReceivedMs = nowMs;
-        while (stats.messages() < wanted && nowMs - lastReceivedMs <= timeoutMs) {
+        while (stats.messages() < wanted && nowMs - lastReceivedMs <= options.timeoutMs) {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             nowMs = System.currentTimeMillis();
             if (records.isEmpty()) {
@@ -114,7 +100,7 @@ public final class ConsumerPerformance extends Tool {
                     stats.add(size(record.key()) + size(record.value()));
                 }
             }
-            if (detailed && stats.intervalMs(nowMs) >= intervalMs) {
+            if (options.showDetailedStats && stats.intervalMs(nowMs) >= options.reportingIntervalMs) {
                 stats.printInterval(nowMs);
             }
             progress.show(nowMs, stats.messages(), wanted);

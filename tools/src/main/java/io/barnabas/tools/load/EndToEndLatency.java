@@ -1,6 +1,7 @@
 package io.barnabas.tools.load;
 
-import io.barnabas.clients.BootstrapException;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.PartitionMetadata;
 import io.barnabas.clients.admin.Admin;
@@ -14,6 +15,7 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
@@ -27,103 +29,102 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code kafka-e2e-latency.sh}: repeatedly measures the time that one record takes from a producer to a consumer. */
+@Command(
+        name = "kafka-e2e-latency.sh",
+        description = "Measures the time from a producer to a consumer, with one record at a time.",
+        footer = {
+            "# Send 1000 records of 100 bytes, each acknowledged by all in-sync replicas",
+            "kafka-e2e-latency.sh localhost:9092 latency 1000 all 100",
+            "# Measure a listener that requires a login",
+            "kafka-e2e-latency.sh localhost:9093 latency 1000 1 100 client.properties"
+        })
 public final class EndToEndLatency extends Tool {
-    private static final String USAGE = "USAGE: java org.apache.kafka.tools.EndToEndLatency"
-            + " broker_list topic num_messages producer_acks message_size_bytes [optional] properties_file";
     private static final long POLL_TIMEOUT_MS = 60_000;
     private static final int SHOWN_EVERY = 1000;
     private static final double NANOS_PER_MS = 1e6;
 
+    @Parameters(index = "0", paramLabel = "BROKERS", description = SharedHelp.BOOTSTRAP_SERVER)
+    String brokers;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "TOPIC",
+            description = "A topic that no other client writes to. It is created if it is missing. Required.")
+    String topic;
+
+    @Parameters(index = "2", paramLabel = "RECORDS", description = "The number of records to send. Required.")
+    int messages;
+
+    @Parameters(
+            index = "3",
+            paramLabel = "ACKS",
+            description = "1 waits for the leader, all for all in-sync replicas. Required.")
+    String acks;
+
+    @Parameters(index = "4", paramLabel = "BYTES", description = "The size of each record's value. Required.")
+    int bytes;
+
+    @Parameters(index = "5", arity = "0..1", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String file = "";
+
     EndToEndLatency(PrintStream out, PrintStream err) {
-        super("kafka-e2e-latency", out, err);
+        super(Syntax.ARGPARSE, out, err);
     }
 
     public static void main(String[] args) {
         exit(new EndToEndLatency(System.out, System.err), args);
     }
 
-    /** The positional arguments of the command line. */
-    private record Plan(String brokers, String topic, int messages, String acks, int bytes, String file) {
-        private static Plan of(String[] args) {
-            Plan plan = new Plan(
-                    args[0],
-                    args[1],
-                    Integer.parseInt(args[2]),
-                    args[3],
-                    Integer.parseInt(args[4]),
-                    args.length == 6 && !args[5].isBlank() ? args[5] : null);
-            if (!plan.acks.equals("1") && !plan.acks.equals("all")) {
-                throw ToolException.illegal(
-                        "Latency testing requires synchronous acknowledgement. Please use 1 or all");
-            }
-            return plan;
-        }
-
-        private Map<String, String> settings() throws IOException {
-            Map<String, String> settings = file == null ? new HashMap<>() : propertiesFrom(file);
-            settings.put(ClientConfigs.BOOTSTRAP_SERVERS, brokers);
-            suitCommand(settings);
-            return settings;
-        }
+    @Override
+    protected int failed(Exception failure) {
+        return Traces.print(this, failure);
     }
 
     @Override
-    public int run(String[] args) {
-        if (args.length != 5 && args.length != 6) {
-            err.println(USAGE);
-            return FAILURE;
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
+        if (!acks.equals("1") && !acks.equals("all")) {
+            throw new UsageException("Latency testing requires synchronous acknowledgement.", "ACKS is 1 or all.");
         }
-        try {
-            measure(Plan.of(args));
-            return SUCCESS;
-        } catch (BootstrapException e) {
-            advise(e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof BootstrapException noBroker) {
-                advise(noBroker);
-            } else {
-                String cause = "java.util.concurrent.ExecutionException: " + kafkaText(e.getCause());
-                Traces.print(this, cause, "java.lang.RuntimeException: " + cause, e.getCause());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException e) {
-            Traces.print(this, e);
-        }
-        return FAILURE;
-    }
-
-    private void measure(Plan plan) throws IOException, ExecutionException, InterruptedException {
-        Map<String, String> reading = plan.settings();
+        Map<String, String> reading = settings();
         reading.put(ConsumerConfig.GROUP_ID, "test-group-" + System.currentTimeMillis());
         reading.put(ConsumerConfig.ENABLE_AUTO_COMMIT, "false");
         reading.put(ConsumerConfig.AUTO_OFFSET_RESET, "latest");
         reading.put(ConsumerConfig.FETCH_MAX_WAIT_MS, "0");
-        Map<String, String> writing = plan.settings();
+        Map<String, String> writing = settings();
         writing.put(ProducerConfig.LINGER_MS, "0");
         writing.put(ProducerConfig.MAX_BLOCK_MS, Long.toString(Long.MAX_VALUE));
-        writing.put(ProducerConfig.ACKS, plan.acks);
+        writing.put(ProducerConfig.ACKS, acks);
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(reading, Deserializers.byteArray());
                 Producer<byte[], byte[]> producer = Clients.producer(writing, Serializers.byteArray())) {
-            if (!consumer.listTopics().containsKey(plan.topic)) {
-                createTopic(plan);
+            if (!consumer.listTopics().containsKey(topic)) {
+                createTopic();
             }
-            seekToEnd(consumer, plan.topic);
-            report(sendAndReceive(plan, consumer, producer));
+            seekToEnd(consumer, topic);
+            report(sendAndReceive(consumer, producer));
+            return SUCCESS;
         }
     }
 
-    private void createTopic(Plan plan) throws IOException, ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(plan.settings())) {
-            out.println("Topic \"" + plan.topic
+    private Map<String, String> settings() throws IOException {
+        Map<String, String> settings = file.isBlank() ? new HashMap<>() : propertiesFrom(file);
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, brokers);
+        suitCommand(settings);
+        return settings;
+    }
+
+    private void createTopic() throws IOException, ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(settings())) {
+            out.println("Topic \"" + topic
                     + "\" does not exist. Will create topic with 1 partition(s) and replication factor = 1");
-            NewTopic topic = new NewTopic(plan.topic, 1, (short) 1);
+            NewTopic created = new NewTopic(topic, 1, (short) 1);
             try {
-                admin.createTopics(List.of(topic)).get(plan.topic).get();
+                admin.createTopics(List.of(created)).get(topic).get();
             } catch (ExecutionException e) {
-                out.println("Creation of topic " + plan.topic + " failed");
+                out.println("Creation of topic " + topic + " failed");
                 throw e;
             }
         }
@@ -140,15 +141,15 @@ public final class EndToEndLatency extends Tool {
     }
 
     /** The time of each message, in ns. */
-    private long[] sendAndReceive(Plan plan, Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer)
+    private long[] sendAndReceive(Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer)
             throws ExecutionException, InterruptedException {
-        long[] latencies = new long[plan.messages];
+        long[] latencies = new long[messages];
         Random random = new Random(0);
-        for (int i = 0; i < plan.messages; i++) {
-            byte[] message = new byte[plan.bytes];
+        for (int i = 0; i < messages; i++) {
+            byte[] message = new byte[bytes];
             Arrays.fill(message, (byte) (random.nextInt(26) + 'A'));
             long beganNs = System.nanoTime();
-            producer.send(new ProducerRecord<>(plan.topic, message)).get();
+            producer.send(new ProducerRecord<>(topic, message)).get();
             ConsumerRecords<byte[], byte[]> received = consumer.poll(Duration.ofMillis(POLL_TIMEOUT_MS));
             latencies[i] = System.nanoTime() - beganNs;
             throwIfWrong(message, received);
@@ -161,14 +162,14 @@ public final class EndToEndLatency extends Tool {
 
     private static void throwIfWrong(byte[] sent, ConsumerRecords<byte[], byte[]> received) {
         if (received.isEmpty()) {
-            throw failed("poll() timed out before finding a result (timeout:[" + POLL_TIMEOUT_MS + "])");
+            throw wrong("poll() timed out before finding a result (timeout:[" + POLL_TIMEOUT_MS + "])");
         }
         byte[] read = received.iterator().next().value();
         if (!Arrays.equals(sent, read)) {
-            throw failed("The message read [" + text(read) + "] did not match the message sent [" + text(sent) + "]");
+            throw wrong("The message read [" + text(read) + "] did not match the message sent [" + text(sent) + "]");
         }
         if (received.count() != 1) {
-            throw failed("Only one result was expected during this test. We found [" + received.count() + "]");
+            throw wrong("Only one result was expected during this test. We found [" + received.count() + "]");
         }
     }
 
@@ -176,7 +177,7 @@ public final class EndToEndLatency extends Tool {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static ToolException failed(String message) {
+    private static ToolException wrong(String message) {
         return new ToolException("java.lang.RuntimeException", message);
     }
 

@@ -1,5 +1,8 @@
 package io.barnabas.tools.load;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -12,17 +15,9 @@ import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.config.ConfigException;
-import io.barnabas.tools.ArgumentException;
-import io.barnabas.tools.ArgumentParser;
-import io.barnabas.tools.ArgumentParser.Arguments;
-import io.barnabas.tools.ArgumentParser.Type;
-import io.barnabas.tools.ArgumentTool;
 import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
-import io.barnabas.tools.ToolException;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,23 +26,100 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-verifiable-consumer.sh}: reads a topic in a group and prints every event as JSON. */
-public final class VerifiableConsumer extends ArgumentTool implements ConsumerRebalanceListener {
+@Command(
+        name = "kafka-verifiable-consumer.sh",
+        description =
+                "Reads a topic as a member of a group, and prints a line of JSON for each rebalance, poll and commit.",
+        footer = {
+            "# Read one record and commit its offset",
+            "kafka-verifiable-consumer.sh --bootstrap-server localhost:9092 --topic orders --group-id checkers --max-messages 1",
+            "# Also print its key and value",
+            "kafka-verifiable-consumer.sh --bootstrap-server localhost:9092 --topic orders --group-id inspectors --max-messages 1 --verbose"
+        })
+public final class VerifiableConsumer extends Tool implements ConsumerRebalanceListener {
     private static final String LOGGER = "org.apache.kafka.tools.VerifiableConsumer";
     private static final String CONSUMER_PROTOCOL = "CONSUMER";
-    private static final String RANGE_ASSIGNOR = "org.apache.kafka.clients.consumer.RangeAssignor";
-    private static final int SESSION_TIMEOUT_MS = 30_000;
     private static final Duration LONGEST_WAIT = Duration.ofMillis(Integer.MAX_VALUE);
 
+    @Mixin
+    final VerifiableOptions connection = new VerifiableOptions();
+
+    @Option(
+            names = "--consumer.config",
+            paramLabel = "FILE",
+            description = "A properties file with consumer settings. The options and their defaults override it.")
+    String consumerConfig;
+
+    @Heading("Reading")
+    @Option(names = "--topic", paramLabel = "NAME", required = true, description = "The topic to read. Required.")
+    String topic;
+
+    @Option(
+            names = "--max-messages",
+            paramLabel = "N",
+            description = "Stop after this many records. Default: go on until Ctrl-C.")
+    int limit = -1;
+
+    @Option(
+            names = "--reset-policy",
+            paramLabel = "POLICY",
+            description =
+                    "Where to start without a committed offset: earliest, latest, or none to fail. Default: ${DEFAULT-VALUE}.")
+    String resetPolicy = "earliest";
+
+    @Option(
+            names = "--enable-autocommit",
+            description = "Commit at intervals and without a line of JSON, instead of after each poll.")
+    boolean autoCommit;
+
+    @Option(names = "--verbose", description = "Also print each record.")
+    boolean verbose;
+
+    @Heading("Group")
+    @Option(names = "--group-id", paramLabel = "ID", required = true, description = "The consumer group. Required.")
+    String group;
+
+    @Option(
+            names = "--group-instance-id",
+            paramLabel = "ID",
+            description = "Join as a static member, which can restart without a rebalance.")
+    String instanceId;
+
+    @Option(
+            names = "--session-timeout",
+            paramLabel = "MS",
+            description =
+                    "The group drops the member after this many ms without a heartbeat. Default: ${DEFAULT-VALUE}.")
+    int sessionTimeoutMs = 30_000;
+
+    @Option(
+            names = "--assignment-strategy",
+            paramLabel = "NAME",
+            description =
+                    "range, roundrobin, sticky or cooperative-sticky, or the name of Apache's class. Default: ${DEFAULT-VALUE}.")
+    String strategy = "range";
+
+    @Heading("For KRaft clusters")
+    @Option(
+            names = "--group-protocol",
+            paramLabel = "NAME",
+            description =
+                    "The consumer always uses the classic protocol. The value consumer only turns off --assignment-strategy.")
+    String protocol;
+
+    @Option(names = "--group-remote-assignor", paramLabel = "NAME", description = "No effect.")
+    String remoteAssignor;
+
     private final CountDownLatch done = new CountDownLatch(1);
-    private int limit;
     private int consumed;
-    private boolean verbose;
-    private boolean autoCommit;
 
     VerifiableConsumer(PrintStream out, PrintStream err) {
-        super("kafka-verifiable-consumer", "verifiable-consumer", out, err);
+        super(Syntax.ARGPARSE, out, err);
     }
 
     public static void main(String[] args) {
@@ -55,66 +127,41 @@ public final class VerifiableConsumer extends ArgumentTool implements ConsumerRe
     }
 
     @Override
-    public ArgumentParser parser() {
-        return new ArgumentParser()
-                .options(Type.STRING, "topic", "bootstrap-server", "broker-list", "consumer.config", "reset-policy")
-                .options(Type.STRING, "group-id", "group-instance-id", "group-protocol", "group-remote-assignor")
-                .options(Type.STRING, "assignment-strategy")
-                .options(Type.INTEGER, "max-messages", "session-timeout")
-                .options(Type.FLAG, "verbose", "enable-autocommit")
-                .oneOf("bootstrap-server", "broker-list")
-                .required("group-id", "topic");
+    protected int exitCodeAfter(UsageException mistake) {
+        return given().words().isEmpty() ? SUCCESS : FAILURE;
     }
 
     @Override
-    protected int run(Arguments arguments) {
-        Consumer<String, String> consumer;
-        try {
-            consumer = Clients.consumer(settings(arguments), Deserializers.string());
-        } catch (ToolException | ConfigException e) {
-            return printUncaught(e);
-        }
-        limit = arguments.integer("max-messages", -1);
-        verbose = arguments.has("verbose");
-        autoCommit = arguments.has("enable-autocommit");
+    public Integer call() {
+        Consumer<String, String> consumer = Clients.consumer(settings(), Deserializers.string());
         Thread onExit = new Thread(() -> stop(consumer), "verifiable-consumer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
-        return consume(consumer, arguments.string("topic", null));
+        return consume(consumer);
     }
 
-    private static Map<String, String> settings(Arguments arguments) {
-        Map<String, String> settings = new HashMap<>();
-        if (arguments.has("consumer.config")) {
-            try {
-                settings.putAll(Tool.propertiesFrom(arguments.string("consumer.config", null)));
-            } catch (IOException e) {
-                throw new ArgumentException(e.getMessage());
-            }
-        }
-        if (arguments.string("group-protocol", "").equalsIgnoreCase(CONSUMER_PROTOCOL)) {
-            settings.put("group.protocol", arguments.string("group-protocol", null));
-            if (arguments.has("group-remote-assignor")) {
-                settings.put("group.remote.assignor", arguments.string("group-remote-assignor", null));
+    private Map<String, String> settings() {
+        Map<String, String> settings = VerifiableOptions.settingsIn(consumerConfig);
+        if (CONSUMER_PROTOCOL.equalsIgnoreCase(protocol)) {
+            settings.put("group.protocol", protocol);
+            if (remoteAssignor != null) {
+                settings.put("group.remote.assignor", remoteAssignor);
             }
         } else {
-            settings.put("partition.assignment.strategy", arguments.string("assignment-strategy", RANGE_ASSIGNOR));
+            settings.put("partition.assignment.strategy", strategy);
         }
-        settings.put(ConsumerConfig.GROUP_ID, arguments.string("group-id", null));
-        if (arguments.has("group-instance-id")) {
-            settings.put("group.instance.id", arguments.string("group-instance-id", null));
+        settings.put(ConsumerConfig.GROUP_ID, group);
+        if (instanceId != null) {
+            settings.put("group.instance.id", instanceId);
         }
-        settings.put(
-                ClientConfigs.BOOTSTRAP_SERVERS,
-                arguments.string("bootstrap-server", arguments.string("broker-list", null)));
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT, Boolean.toString(arguments.has("enable-autocommit")));
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET, arguments.string("reset-policy", "earliest"));
-        int sessionTimeoutMs = arguments.integer("session-timeout", SESSION_TIMEOUT_MS);
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, connection.servers(given()));
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT, Boolean.toString(autoCommit));
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET, resetPolicy);
         settings.put("session.timeout.ms", Integer.toString(sessionTimeoutMs));
-        Tool.suitCommand(settings);
+        suitCommand(settings);
         return settings;
     }
 
-    private int consume(Consumer<String, String> consumer, String topic) {
+    private int consume(Consumer<String, String> consumer) {
         try {
             print(Events.now("startup_complete"));
             consumer.subscribe(List.of(topic), this);
@@ -129,8 +176,7 @@ public final class VerifiableConsumer extends ArgumentTool implements ConsumerRe
             // Asked to stop.
             return SUCCESS;
         } catch (BootstrapException e) {
-            advise(e);
-            return FAILURE;
+            return failed(e);
         } catch (RuntimeException e) {
             new ClientLogger("")
                     .error(LOGGER, "Error during processing, terminating consumer process: ", ShownFailure.of(e));

@@ -1,5 +1,8 @@
 package io.barnabas.tools.load;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.producer.Producer;
@@ -7,29 +10,85 @@ import io.barnabas.clients.producer.ProducerConfig;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.producer.RecordMetadata;
 import io.barnabas.clients.serialization.Serializers;
-import io.barnabas.common.config.ConfigException;
-import io.barnabas.tools.ArgumentException;
-import io.barnabas.tools.ArgumentParser;
-import io.barnabas.tools.ArgumentParser.Arguments;
-import io.barnabas.tools.ArgumentParser.Type;
-import io.barnabas.tools.ArgumentTool;
 import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Tool;
-import io.barnabas.tools.ToolException;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kafka-verifiable-producer.sh}: sends numbers and prints, as JSON, whether each one was acknowledged. */
-public final class VerifiableProducer extends ArgumentTool {
+@Command(
+        name = "kafka-verifiable-producer.sh",
+        description =
+                "Sends the numbers from 0 upwards, and prints a line of JSON for each acknowledgement or error. It does not retry.",
+        footer = {
+            "# Send ten numbers",
+            "kafka-verifiable-producer.sh --bootstrap-server localhost:9092 --topic numbers --max-messages 10",
+            "# Send 50 numbers per second with the keys 0, 1 and 2",
+            "kafka-verifiable-producer.sh --bootstrap-server localhost:9092 --topic numbers --max-messages 100 --throughput 50 --repeating-keys 3"
+        })
+public final class VerifiableProducer extends Tool {
+    @Mixin
+    final VerifiableOptions connection = new VerifiableOptions();
+
+    @Option(
+            names = "--producer.config",
+            paramLabel = "FILE",
+            description = "A properties file with producer settings. It overrides the options.")
+    String producerConfig;
+
+    @Heading("Sending")
+    @Option(names = "--topic", paramLabel = "NAME", required = true, description = "The topic to write to. Required.")
+    String topic;
+
+    @Option(
+            names = "--max-messages",
+            paramLabel = "N",
+            description = "Stop after this many records. Default: go on until Ctrl-C.")
+    int limit = -1;
+
+    @Option(
+            names = "--throughput",
+            paramLabel = "RATE",
+            description = "The most records per second. Default: no limit.")
+    int rate = -1;
+
+    @Option(
+            names = "--acks",
+            paramLabel = "0|1|-1",
+            description =
+                    "Wait for no replica (0), the leader (1) or all in-sync replicas (-1). Default: ${DEFAULT-VALUE}.")
+    int acks = -1;
+
+    @Heading("Records")
+    @Option(
+            names = "--value-prefix",
+            paramLabel = "N",
+            description = "Put this number and a dot before each value, to tell producers apart: 7.0, 7.1.")
+    Integer prefix;
+
+    @Option(
+            names = "--repeating-keys",
+            paramLabel = "N",
+            description = "Use the keys 0 to N-1 in turn. Default: no keys.")
+    Integer keys;
+
+    @Option(
+            names = "--message-create-time",
+            paramLabel = "MS",
+            description = "The timestamp at the start, in ms since 1970. It advances with the clock. Default: now.")
+    long createTime = -1;
+
     private long sent;
     private long acked;
     private volatile BootstrapException unreachable;
 
     VerifiableProducer(PrintStream out, PrintStream err) {
-        super("kafka-verifiable-producer", "verifiable-producer", out, err);
+        super(Syntax.ARGPARSE, out, err);
     }
 
     public static void main(String[] args) {
@@ -37,102 +96,59 @@ public final class VerifiableProducer extends ArgumentTool {
     }
 
     @Override
-    public ArgumentParser parser() {
-        return new ArgumentParser()
-                .options(Type.STRING, "topic", "bootstrap-server", "broker-list", "producer.config")
-                .options(Type.INTEGER, "max-messages", "throughput", "acks", "value-prefix", "repeating-keys")
-                .options(Type.LONG, "message-create-time")
-                .choices("acks", "0", "1", "-1")
-                .oneOf("bootstrap-server", "broker-list")
-                .required("topic");
+    protected int exitCodeAfter(UsageException mistake) {
+        return given().words().isEmpty() ? SUCCESS : FAILURE;
     }
 
     @Override
-    protected int run(Arguments arguments) {
-        Producer<String, String> producer;
-        try {
-            producer = Clients.producer(settings(arguments), Serializers.string());
-        } catch (ToolException | ConfigException e) {
-            return printUncaught(e);
+    public Integer call() throws InterruptedException {
+        if (acks < -1 || acks > 1) {
+            throw new UsageException("Option acks must be 0, 1 or -1");
         }
-        int rate = arguments.integer("throughput", -1);
+        Producer<String, String> producer = Clients.producer(settings(), Serializers.string());
         long startMs = System.currentTimeMillis();
         Throttle throttle = new Throttle(rate, System.nanoTime());
         // Prints the summary at the end of the run and after SIGTERM.
         Thread onExit = new Thread(
                 () -> {
                     throttle.stop();
-                    finish(producer, rate, startMs);
+                    finish(producer, startMs);
                 },
                 "verifiable-producer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
         print(Events.now("startup_complete"));
-        try {
-            sendAll(producer, new Numbers(arguments), throttle);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        sendAll(producer, throttle);
         if (unreachable != null) {
-            advise(unreachable);
-            return FAILURE;
+            throw unreachable;
         }
         return SUCCESS;
     }
 
-    private static Map<String, String> settings(Arguments arguments) {
+    private Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>();
-        settings.put(
-                ClientConfigs.BOOTSTRAP_SERVERS,
-                arguments.string("bootstrap-server", arguments.string("broker-list", null)));
-        settings.put(ProducerConfig.ACKS, Integer.toString(arguments.integer("acks", -1)));
+        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, connection.servers(given()));
+        settings.put(ProducerConfig.ACKS, Integer.toString(acks));
         // Failures are reported and not retried.
         settings.put(ProducerConfig.RETRIES, "0");
-        if (arguments.has("producer.config")) {
-            try {
-                settings.putAll(Tool.propertiesFrom(arguments.string("producer.config", null)));
-            } catch (IOException e) {
-                throw new ArgumentException(e.getMessage());
-            }
-        }
-        Tool.suitCommand(settings);
+        settings.putAll(VerifiableOptions.settingsIn(producerConfig));
+        suitCommand(settings);
         return settings;
     }
 
-    /** Keys, values and times of the records, one after another. */
-    private static final class Numbers {
-        private final String topic;
-        private final long count;
-        private final String prefix;
-        private final boolean keyed;
-        private final int keys;
-        private final long createTime;
-        private final long startMs = System.currentTimeMillis();
-
-        private Numbers(Arguments arguments) {
-            int most = arguments.integer("max-messages", -1);
-            this.topic = arguments.string("topic", null);
-            this.count = most < 0 ? Long.MAX_VALUE : most;
-            this.prefix = arguments.has("value-prefix") ? arguments.integer("value-prefix", 0) + "." : "";
-            this.keyed = arguments.has("repeating-keys");
-            this.keys = arguments.integer("repeating-keys", 0);
-            this.createTime = arguments.number("message-create-time", -1);
-        }
-
-        private ProducerRecord<String, String> record(long index) {
-            String key = keyed ? Long.toString(keys > 0 ? index % keys : index) : null;
-            Long time = createTime == -1 ? null : createTime + System.currentTimeMillis() - startMs;
-            return new ProducerRecord<>(topic, null, time, key, prefix + index, List.of());
-        }
+    private ProducerRecord<String, String> record(long index, long startMs) {
+        String key = keys == null ? null : Long.toString(keys > 0 ? index % keys : index);
+        Long time = createTime == -1 ? null : createTime + System.currentTimeMillis() - startMs;
+        return new ProducerRecord<>(topic, null, time, key, (prefix == null ? "" : prefix + ".") + index, List.of());
     }
 
-    private void sendAll(Producer<String, String> producer, Numbers numbers, Throttle throttle)
-            throws InterruptedException {
-        for (long i = 0; i < numbers.count && unreachable == null; i++) {
+    private void sendAll(Producer<String, String> producer, Throttle throttle) throws InterruptedException {
+        long startMs = System.currentTimeMillis();
+        for (long i = 0; (limit < 0 || i < limit) && unreachable == null; i++) {
             throttle.await(i);
             if (throttle.isStopped()) {
                 return;
             }
-            ProducerRecord<String, String> record = numbers.record(i);
+            ProducerRecord<String, String> record = record(i, startMs);
             synchronized (this) {
                 sent++;
             }
@@ -172,7 +188,7 @@ public final class VerifiableProducer extends ArgumentTool {
                 .string("message", failure.getMessage()));
     }
 
-    private void finish(Producer<String, String> producer, int rate, long startMs) {
+    private void finish(Producer<String, String> producer, long startMs) {
         producer.close();
         print(Events.now("shutdown_complete"));
         synchronized (this) {

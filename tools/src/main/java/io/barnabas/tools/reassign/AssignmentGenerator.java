@@ -1,5 +1,6 @@
 package io.barnabas.tools.reassign;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
@@ -60,7 +61,11 @@ final class AssignmentGenerator {
     private static List<Integer> brokers(String list) {
         List<Integer> brokers = new ArrayList<>();
         for (String id : list.split(",")) {
-            brokers.add(Integer.valueOf(id));
+            try {
+                brokers.add(Integer.valueOf(id));
+            } catch (NumberFormatException e) {
+                throw new UsageException("--broker-list takes the ids of brokers, such as 1,2,3, not '" + list + "'");
+            }
         }
         Set<Integer> twice = Reassignment.duplicates(brokers);
         if (!twice.isEmpty()) {
@@ -83,8 +88,7 @@ final class AssignmentGenerator {
         if (rackAware && withoutRack != 0 && withoutRack != candidates.size()) {
             throw new ToolException(
                     OPERATION,
-                    "Not all brokers have rack information. Add --disable-rack-aware in command line to make replica "
-                            + "assignment without rack information.");
+                    "Not all brokers have rack information. Set broker.rack on all, or use --disable-rack-aware.");
         }
         return candidates;
     }

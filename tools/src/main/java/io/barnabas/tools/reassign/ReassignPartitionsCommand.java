@@ -1,28 +1,42 @@
 package io.barnabas.tools.reassign;
 
+import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
-import io.barnabas.tools.OptionException;
-import io.barnabas.tools.Options;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.UsageException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-reassign-partitions.sh}: moves replicas between brokers, and between their folders. */
+@Command(
+        name = "kafka-reassign-partitions.sh",
+        description = "Moves the replicas of partitions to other brokers or log directories.",
+        footer = {
+            "# Propose a plan that puts a topic on broker 0",
+            "echo '{\"topics\":[{\"topic\":\"orders\"}]}' > topics.json &&"
+                    + " kafka-reassign-partitions.sh --bootstrap-server localhost:9092"
+                    + " --generate --topics-to-move-json-file topics.json --broker-list 0",
+            "# Move one partition to broker 0",
+            "echo '{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[0]}]}' > plan.json &&"
+                    + " kafka-reassign-partitions.sh --bootstrap-server localhost:9092"
+                    + " --execute --reassignment-json-file plan.json",
+            "# See whether it has arrived",
+            "kafka-reassign-partitions.sh --bootstrap-server localhost:9092"
+                    + " --verify --reassignment-json-file plan.json"
+        })
 public final class ReassignPartitionsCommand extends AdminTool {
-    private static final String PURPOSE = "This tool helps to move topic partitions between replicas.";
     private static final String CLIENT_ID = "reassign-partitions-tool";
-    private static final long DEFAULT_TIMEOUT_MS = 10_000;
 
-    private final ReassignPartitionsCommandOptions commandLine = new ReassignPartitionsCommandOptions();
-    private final Options options = commandLine.given();
+    @Mixin
+    final ReassignPartitionsCommandOptions options = new ReassignPartitionsCommandOptions();
 
     ReassignPartitionsCommand(PrintStream out, PrintStream err) {
-        super("kafka-reassign-partitions", out, err);
+        super(Syntax.JOPT, out, err);
     }
 
     public static void main(String[] args) {
@@ -30,75 +44,34 @@ public final class ReassignPartitionsCommand extends AdminTool {
     }
 
     @Override
-    public int run(String[] args) {
-        String action;
-        try {
-            commandLine.parse(args);
-            if (args.length == 0 || options.has("help")) {
-                return printUsage(PURPOSE);
-            }
-            if (options.has("version")) {
-                return printVersion();
-            }
-            action = commandLine.action();
-        } catch (UsageException e) {
-            return printUsage(e);
-        } catch (OptionException e) {
-            int status = uncaught(e);
-            hint(
-                    e.getMessage().startsWith("zookeeper ")
-                            ? "--zookeeper is gone: name one of the brokers, for example --bootstrap-server localhost:9092."
-                            : null);
-            return status;
-        }
-        try (Admin admin = connect(options.value("bootstrap-server"), options.value("command-config"), CLIENT_ID)) {
-            execute(admin, action);
-            return SUCCESS;
-        } catch (ExecutionException | InterruptedException | IOException | RuntimeException e) {
-            return failed(e);
-        }
-    }
-
-    private void execute(Admin admin, String action) throws ExecutionException, InterruptedException {
-        FolderMoves folderMoves = new FolderMoves(admin, out, System::nanoTime);
-        Reassignment reassignment = new Reassignment(admin, out, folderMoves);
-        String file = options.value(ReassignPartitionsCommandOptions.FILE);
-        boolean preserve = options.has(ReassignPartitionsCommandOptions.PRESERVE);
-        switch (action) {
-            case ReassignPartitionsCommandOptions.VERIFY ->
-                reassignment.verify(ReassignmentFile.parse(content(file)), preserve);
-            case ReassignPartitionsCommandOptions.GENERATE ->
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
+        options.check(given());
+        try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
+            Reassignment reassignment = new Reassignment(admin, out, new FolderMoves(admin, out, System::nanoTime));
+            if (options.generate) {
                 new AssignmentGenerator(admin, out, new Random()::nextInt)
-                        .generate(
-                                content(options.value(ReassignPartitionsCommandOptions.TOPICS)),
-                                options.value(ReassignPartitionsCommandOptions.BROKERS),
-                                !options.has(ReassignPartitionsCommandOptions.WITHOUT_RACKS));
-            case ReassignPartitionsCommandOptions.EXECUTE -> {
-                String text = content(file);
-                Reassignment.Limits limits = new Reassignment.Limits(
-                        options.longValue(ReassignPartitionsCommandOptions.THROTTLE, -1),
-                        options.longValue(ReassignPartitionsCommandOptions.FOLDER_THROTTLE, -1));
-                long timeoutMs = timeoutMs();
-                reassignment.execute(
-                        ReassignmentFile.parse(text),
-                        options.has(ReassignPartitionsCommandOptions.ADDITIONAL),
-                        limits,
-                        timeoutMs);
+                        .generate(content(options.topicsFile), options.brokers, !options.ignoreRacks);
+            } else if (options.execute) {
+                Reassignment.Limits limits = new Reassignment.Limits(options.throttle, options.folderThrottle);
+                reassignment.execute(plan(), options.additional, limits, options.timeoutMs);
+            } else if (options.verify) {
+                reassignment.verify(plan(), options.preserveThrottles);
+            } else if (options.cancel) {
+                reassignment.cancel(plan(), options.preserveThrottles, options.timeoutMs);
+            } else {
+                reassignment.list();
             }
-            case ReassignPartitionsCommandOptions.CANCEL -> {
-                String text = content(file);
-                reassignment.cancel(ReassignmentFile.parse(text), preserve, timeoutMs());
-            }
-            default -> reassignment.list();
         }
+        return SUCCESS;
     }
 
-    private long timeoutMs() {
-        return options.longValue(ReassignPartitionsCommandOptions.TIMEOUT, DEFAULT_TIMEOUT_MS);
+    private ReassignmentFile plan() {
+        return ReassignmentFile.parse(content(options.planFile));
     }
 
     /** Apache's command prints everything on standard output: first the message, then the start of the stack trace. */
-    private int failed(Exception failure) {
+    @Override
+    protected int failed(Exception failure) {
         if (failure instanceof TerseException terse) {
             out.println(terse.getMessage());
             hint(cure(terse));
@@ -116,14 +89,10 @@ public final class ReassignPartitionsCommand extends AdminTool {
             hint(refused.hint());
             return FAILURE;
         }
-        if (failure instanceof InterruptedException) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        }
         if (failure.getCause() instanceof BootstrapException unreachable) {
             out.println("Error: " + unreachable.getMessage());
             out.flush();
-            advise(unreachable);
+            hint(unreachable);
         } else if (isAboutServers(failure)) {
             out.println("Error: Failed to create new KafkaAdminClient");
             out.println("org.apache.kafka.common.KafkaException: Failed to create new KafkaAdminClient");
@@ -153,6 +122,6 @@ public final class ReassignPartitionsCommand extends AdminTool {
         return failure.getMessage().startsWith("Timed out before log directory")
                 ? "the replica is not on that broker yet: run --verify until it is, then --execute again; or give it more"
                         + " time with --timeout MS."
-                : null;
+                : failure.hint();
     }
 }

@@ -1,112 +1,137 @@
 package io.barnabas.tools.reassign;
 
-import io.barnabas.tools.Options;
-import io.barnabas.tools.UsageException;
-import java.util.ArrayList;
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import io.barnabas.tools.SharedHelp;
 import java.util.List;
-import java.util.Map;
+import picocli.CommandLine.Option;
 
-/** Defines and validates the options of {@code kafka-reassign-partitions.sh}. */
+/** The options of {@code kafka-reassign-partitions.sh}. */
 final class ReassignPartitionsCommandOptions {
-    static final String GENERATE = "generate";
-    static final String EXECUTE = "execute";
-    static final String VERIFY = "verify";
-    static final String CANCEL = "cancel";
-    static final String LIST = "list";
-    static final String SERVER = "bootstrap-server";
-    static final String CONFIG = "command-config";
-    static final String FILE = "reassignment-json-file";
-    static final String TOPICS = "topics-to-move-json-file";
-    static final String BROKERS = "broker-list";
-    static final String WITHOUT_RACKS = "disable-rack-aware";
-    static final String THROTTLE = "throttle";
-    static final String FOLDER_THROTTLE = "replica-alter-log-dirs-throttle";
-    static final String TIMEOUT = "timeout";
-    static final String ADDITIONAL = "additional";
-    static final String PRESERVE = "preserve-throttles";
+    private static final String[] ACTIONS = {"generate", "execute", "verify", "cancel", "list"};
+    private static final String PLAN = "reassignment-json-file";
+    private static final String TOPICS = "topics-to-move-json-file";
+    private static final String BROKERS = "broker-list";
+    private static final String NO_RACKS = "disable-rack-aware";
+    private static final String FOLDER_THROTTLE = "replica-alter-log-dirs-throttle";
+    private static final String PRESERVE = "preserve-throttles";
 
-    private static final List<String> ACTIONS = List.of(GENERATE, EXECUTE, VERIFY, CANCEL, LIST);
-    private static final Map<String, List<String>> NEEDED = Map.of(
-            VERIFY, List.of(FILE),
-            GENERATE, List.of(TOPICS, BROKERS),
-            EXECUTE, List.of(FILE),
-            CANCEL, List.of(FILE),
-            LIST, List.of());
-    private static final Map<String, List<String>> PERMITTED = Map.of(
-            VERIFY, List.of(PRESERVE),
-            GENERATE, List.of(WITHOUT_RACKS),
-            EXECUTE, List.of(ADDITIONAL, THROTTLE, FOLDER_THROTTLE, TIMEOUT),
-            CANCEL, List.of(PRESERVE, TIMEOUT),
-            LIST, List.of());
+    @Heading("Actions (choose one)")
+    @Option(names = "--generate", description = "Print a plan that spreads topics over brokers. It moves nothing.")
+    boolean generate;
 
-    private final Options options = model();
-    private String[] words = {};
+    @Option(names = "--execute", description = "Start the moves of a plan, and print a plan that undoes them.")
+    boolean execute;
 
-    static Options model() {
-        return new Options("kafka-reassign-partitions")
-                .flags(ACTIONS.toArray(String[]::new))
-                .flags(WITHOUT_RACKS, ADDITIONAL, PRESERVE, "help", "version")
-                .arguments(SERVER, CONFIG, FILE, TOPICS, BROKERS, THROTTLE, FOLDER_THROTTLE, TIMEOUT);
-    }
+    @Option(
+            names = "--verify",
+            description = "Print which moves of a plan are done. Remove the throttles once all are.")
+    boolean verify;
 
-    void parse(String[] args) {
-        words = args;
-        options.parse(args);
-    }
+    @Option(names = "--cancel", description = "Stop the unfinished moves of a plan, and remove the throttles.")
+    boolean cancel;
 
-    Options given() {
-        return options;
-    }
+    @Option(names = "--list", description = "Print the moves between brokers that are in progress.")
+    boolean list;
 
-    /**
-     * The requested action.
-     *
-     * @throws UsageException when it is not one, or the options do not go with it
-     */
-    String action() {
-        List<String> given = new ArrayList<>();
-        for (String action : ACTIONS) {
-            if (options.has(action)) {
-                given.add(action);
-            }
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Option(names = "--zookeeper", hidden = true)
+    String zooKeeper;
+
+    @Heading("For --generate")
+    @Option(
+            names = "--topics-to-move-json-file",
+            paramLabel = "FILE",
+            description = "The topics, as {\"topics\":[{\"topic\":\"orders\"}]}. Required.")
+    String topicsFile;
+
+    @Option(
+            names = "--broker-list",
+            paramLabel = "IDS",
+            description = "The ids of the brokers that get the replicas, such as 1,2,3. Required.")
+    String brokers;
+
+    @Option(names = "--disable-rack-aware", description = "Place the replicas without regard to broker.rack.")
+    boolean ignoreRacks;
+
+    @Heading("For --execute, --verify and --cancel")
+    @Option(
+            names = "--reassignment-json-file",
+            paramLabel = "FILE",
+            description = "The plan, as --generate prints it. Its optional log_dirs choose a log directory for each"
+                    + " replica. Required.")
+    String planFile;
+
+    @Option(
+            names = "--throttle",
+            paramLabel = "BYTES",
+            description = "With --execute: the bytes per second that each broker may send or receive for the moves."
+                    + " Default: no limit.")
+    long throttle = -1;
+
+    @Option(
+            names = "--replica-alter-log-dirs-throttle",
+            paramLabel = "BYTES",
+            description = "With --execute: the bytes per second that each broker may copy between its log"
+                    + " directories. Default: no limit.")
+    long folderThrottle = -1;
+
+    @Option(
+            names = "--additional",
+            description = "With --execute: go on although moves are in progress, for example to change their throttle.")
+    boolean additional;
+
+    @Option(names = "--preserve-throttles", description = "With --verify and --cancel: leave the throttles in place.")
+    boolean preserveThrottles;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "MS",
+            description = "With --execute and --cancel: how long to wait for moves between log directories to"
+                    + " start, in ms. Default: ${DEFAULT-VALUE}.")
+    long timeoutMs = 10_000;
+
+    /** @throws UsageException when the options do not go together */
+    void check(GivenOptions given) {
+        if (zooKeeper != null) {
+            throw new UsageException(
+                    "zookeeper is not a recognized option", "name one of the brokers with --bootstrap-server.");
         }
-        if (given.size() != 1) {
+        List<String> actions = given.among(ACTIONS);
+        if (actions.size() != 1) {
             throw new UsageException("Command must include exactly one action: --" + String.join(", --", ACTIONS));
         }
-        String action = given.get(0);
-        if (!options.has(SERVER)) {
+        if (bootstrapServer == null) {
             throw new UsageException("Please specify --bootstrap-server");
         }
-        for (String needed : NEEDED.get(action)) {
-            if (!options.has(needed)) {
-                throw new UsageException("Missing required argument \"[" + needed + "]\"");
-            }
+        if (generate) {
+            given.require(TOPICS, BROKERS);
+        } else if (!list) {
+            given.require(PLAN);
         }
-        for (String option : inOrder()) {
-            boolean fits = option.equals(action)
-                    || option.equals(SERVER)
-                    || option.equals(CONFIG)
-                    || NEEDED.get(action).contains(option)
-                    || PERMITTED.get(action).contains(option);
-            if (!fits) {
-                throw new UsageException("Option \"[" + option + "]\" can't be used with action \"[" + action + "]\"");
-            }
+        List<String> misplaced = given.among(
+                PLAN, TOPICS, BROKERS, "throttle", FOLDER_THROTTLE, "timeout", "additional", PRESERVE, NO_RACKS);
+        misplaced.removeAll(optionsOf(actions.get(0)));
+        if (!misplaced.isEmpty()) {
+            throw new UsageException(
+                    "Option \"[" + misplaced.get(0) + "]\" can't be used with action \"" + actions + "\"");
         }
-        return action;
     }
 
-    /** The options in the order of the command line. The first one that does not fit is reported. */
-    private List<String> inOrder() {
-        List<String> found = new ArrayList<>();
-        for (String word : words) {
-            int equals = word.indexOf('=');
-            String name = equals < 0 ? word : word.substring(0, equals);
-            for (String option : options.names()) {
-                if ((name.equals("--" + option) || name.equals("-" + option)) && options.has(option)) {
-                    found.add(option);
-                }
-            }
-        }
-        return found;
+    private static List<String> optionsOf(String action) {
+        return switch (action) {
+            case "generate" -> List.of(TOPICS, BROKERS, NO_RACKS);
+            case "execute" -> List.of(PLAN, "additional", "throttle", FOLDER_THROTTLE, "timeout");
+            case "verify" -> List.of(PLAN, PRESERVE);
+            case "cancel" -> List.of(PLAN, PRESERVE, "timeout");
+            default -> List.of();
+        };
     }
 }

@@ -31,9 +31,6 @@ import java.util.concurrent.ExecutionException;
 /** Starts, verifies, cancels and lists moves of partitions between brokers. */
 final class Reassignment {
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
-    private static final String EXISTING = "Cannot execute because there is an existing partition assignment.  Use "
-            + "--additional to override this and create a new partition assignment in addition to the existing one. "
-            + "The --additional flag can also be used to change the throttle by resubmitting the current reassignment.";
     private static final String VERIFY_PERIODICALLY = "Warning: You must run --verify periodically, until the "
             + "reassignment completes, to ensure the throttle is removed.";
 
@@ -85,7 +82,9 @@ final class Reassignment {
         Map<TopicPartition, List<Integer>> wanted = wanted(file.moves());
         Map<TopicPartition, PartitionReassignment> underWay = underWay();
         if (!additional && !underWay.isEmpty()) {
-            throw new TerseException(EXISTING);
+            throw new TerseException(
+                    "Cannot execute because there is an existing partition assignment.",
+                    "--list shows the moves in progress. Wait for them, or add --additional to go on anyway.");
         }
         throwIfUnknown(wanted.values());
         Map<TopicPartition, List<Integer>> current = Assignments.ofPartitions(admin, wanted.keySet());

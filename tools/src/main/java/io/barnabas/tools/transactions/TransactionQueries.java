@@ -8,7 +8,6 @@ import io.barnabas.clients.admin.ProducerState;
 import io.barnabas.clients.admin.TransactionDescription;
 import io.barnabas.clients.admin.TransactionListing;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.ArgumentParser.Arguments;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool.Hashed;
 import java.io.PrintStream;
@@ -24,18 +23,16 @@ final class TransactionQueries {
     private static final String NONE = "None";
 
     private final Admin admin;
-    private final Arguments arguments;
     private final PrintStream out;
 
-    TransactionQueries(Admin admin, Arguments arguments, PrintStream out) {
+    TransactionQueries(Admin admin, PrintStream out) {
         this.admin = admin;
-        this.arguments = arguments;
         this.out = out;
     }
 
-    void list() throws InterruptedException {
-        ListTransactionsOptions options =
-                new ListTransactionsOptions(Set.of(), Set.of(), arguments.number("duration-filter", -1));
+    /** @param durationMs the minimum age of the transactions; negative for all */
+    void list(long durationMs) throws InterruptedException {
+        ListTransactionsOptions options = new ListTransactionsOptions(Set.of(), Set.of(), durationMs);
         Map<Integer, List<TransactionListing>> listings =
                 Answers.of(admin.listTransactions(options), "Failed to list transactions");
         Table table = new Table("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
@@ -47,8 +44,7 @@ final class TransactionQueries {
         table.print(out);
     }
 
-    void describe(long nowMs) throws InterruptedException {
-        String id = arguments.string("transactional-id", null);
+    void describe(String id, long nowMs) throws InterruptedException {
         TransactionDescription found = Answers.of(
                 admin.describeTransactions(List.of(id)).get(id),
                 "Failed to describe transaction state of transactional-id `" + id + "`");
@@ -80,10 +76,9 @@ final class TransactionQueries {
         table.print(out);
     }
 
-    void describeProducers() throws InterruptedException {
-        TopicPartition partition = partition();
-        boolean ofBroker = arguments.has("broker-id");
-        int broker = arguments.integer("broker-id", -1);
+    /** @param broker the broker to ask; null to ask the leader */
+    void describeProducers(TopicPartition partition, Integer broker) throws InterruptedException {
+        boolean ofBroker = broker != null;
         Map<TopicPartition, CompletableFuture<List<ProducerState>>> answers = ofBroker
                 ? admin.describeProducersOn(broker, List.of(partition), CallOptions.DEFAULT)
                 : admin.describeProducers(List.of(partition), CallOptions.DEFAULT);
@@ -111,23 +106,12 @@ final class TransactionQueries {
         table.print(out);
     }
 
-    /** Requires a start offset, or all options that identify a transaction. */
-    void abort() throws InterruptedException {
-        AbortTransactionSpec spec;
-        if (arguments.has("start-offset")) {
-            spec = spec(partition(), arguments.number("start-offset", -1));
-        } else {
-            spec = new AbortTransactionSpec(
-                    partition(),
-                    arguments.number("producer-id", -1),
-                    (short) arguments.integer("producer-epoch", -1),
-                    // A producer without an earlier marker has the coordinator epoch -1. The marker then gets epoch 0.
-                    Math.max(0, arguments.integer("coordinator-epoch", -1)));
-        }
+    void abort(AbortTransactionSpec spec) throws InterruptedException {
         Answers.of(admin.abortTransaction(spec, CallOptions.DEFAULT), "Failed to abort transaction " + spec);
     }
 
-    private AbortTransactionSpec spec(TopicPartition partition, long startOffset) throws InterruptedException {
+    /** Asks the leader for the open transaction that starts at the offset. */
+    AbortTransactionSpec startingAt(TopicPartition partition, long startOffset) throws InterruptedException {
         List<ProducerState> producers = Answers.of(
                 admin.describeProducers(List.of(partition), CallOptions.DEFAULT).get(partition),
                 "Failed to validate producer state for partition " + partition);
@@ -142,9 +126,5 @@ final class TransactionQueries {
         }
         throw new TerseException("Could not find any open transactions starting at offset " + startOffset
                 + " on partition " + partition);
-    }
-
-    private TopicPartition partition() {
-        return new TopicPartition(arguments.string("topic", null), arguments.integer("partition", 0));
     }
 }

@@ -1,190 +1,294 @@
 package io.barnabas.tools.transactions;
 
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
+import io.barnabas.clients.admin.AbortTransactionSpec;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.AppInfo;
-import io.barnabas.common.config.ConfigException;
-import io.barnabas.tools.ArgumentParser;
-import io.barnabas.tools.ArgumentParser.Arguments;
-import io.barnabas.tools.ArgumentParser.Type;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.admin.SubcommandTool;
+import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code kafka-transactions.sh}: lists and describes transactions, and aborts hanging ones. */
-public final class TransactionsCommand extends SubcommandTool {
-    private static final String NAME = "kafka-transactions";
-    private static final String BOOTSTRAP = "bootstrap-server";
-    private static final String CONFIG = "command-config";
-    private static final String VERSION = "version";
-    private static final int DEFAULT_TIMEOUT_MINUTES = 15;
+@Command(
+        name = "kafka-transactions.sh",
+        description = "Shows transactions and their producers, and finds and aborts transactions that hang.",
+        subcommands = {
+            TransactionsCommand.ListAll.class,
+            TransactionsCommand.Describe.class,
+            TransactionsCommand.DescribeProducers.class,
+            TransactionsCommand.FindHanging.class,
+            TransactionsCommand.Abort.class
+        },
+        footer = {
+            "# List the transactional ids with their states",
+            "kafka-transactions.sh --bootstrap-server localhost:9092 list",
+            "# Find the transactions that block read_committed consumers of a topic",
+            "kafka-transactions.sh --bootstrap-server localhost:9092 find-hanging --topic orders"
+        })
+public final class TransactionsCommand extends AdminTool {
     private static final long MS_PER_MINUTE = 60_000;
-    private static final List<String> COMMANDS =
-            List.of("list", "describe", "describe-producers", "abort", "find-hanging");
+
+    @Heading("Connection (before the command)")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Option(
+            names = {"-v", "--version"},
+            versionHelp = true,
+            description = "Print the release of Apache Kafka that this command is compatible with.")
+    boolean version;
 
     TransactionsCommand(PrintStream out, PrintStream err) {
-        super(NAME, NAME + ".sh", COMMANDS, out, err);
+        super(Syntax.ARGPARSE, out, err);
     }
 
     public static void main(String[] args) {
         exit(new TransactionsCommand(System.out, System.err), args);
     }
 
-    /** The options that stand before the command. */
-    static ArgumentParser common() {
-        return new ArgumentParser()
-                .options(Type.STRING, BOOTSTRAP, CONFIG)
-                .options(Type.FLAG, VERSION)
-                .required(BOOTSTRAP);
-    }
-
-    /** The options of a command. */
-    static ArgumentParser parser(String command) {
-        ArgumentParser parser = new ArgumentParser();
-        return switch (command) {
-            case "list" -> parser.options(Type.LONG, "duration-filter");
-            case "describe" -> parser.options(Type.STRING, "transactional-id").required("transactional-id");
-            case "describe-producers" ->
-                parser.options(Type.STRING, "topic")
-                        .options(Type.INTEGER, "partition", "broker-id")
-                        .required("partition", "topic");
-            case "abort" ->
-                parser.options(Type.STRING, "topic")
-                        .options(Type.INTEGER, "partition", "coordinator-epoch")
-                        .options(Type.LONG, "start-offset", "producer-id")
-                        .options(Type.SHORT, "producer-epoch")
-                        .required("partition", "topic");
-            default ->
-                parser.options(Type.STRING, "topic")
-                        .options(Type.INTEGER, "partition", "broker-id", "max-transaction-timeout");
-        };
-    }
-
-    private static List<String> required(String command) {
-        return switch (command) {
-            case "describe" -> List.of("transactional-id");
-            case "describe-producers", "abort" -> List.of("partition", "topic");
-            default -> List.of();
-        };
+    @Override
+    protected String version() {
+        return AppInfo.KAFKA_VERSION + " (Commit:" + AppInfo.KAFKA_COMMIT + ")";
     }
 
     @Override
-    protected ArgumentParser options() {
-        return common();
-    }
-
-    @Override
-    protected ArgumentParser options(String command) {
-        return parser(command);
-    }
-
-    @Override
-    protected String[] withoutLetters(String[] words) {
-        for (int i = 0; i < words.length; i++) {
-            if (words[i].equals("-v")) {
-                words[i] = "--" + VERSION;
-            }
+    protected int failed(Exception failure) {
+        if (failure instanceof TerseException) {
+            Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+            err.println(cause instanceof BootstrapException ? cause.getMessage() : failure.getMessage());
+            hint(cause);
+        } else if (isAboutServers(failure)) {
+            err.println(
+                    "Exception in thread \"main\" org.apache.kafka.common.KafkaException: Failed to create new KafkaAdminClient");
+            err.println("Caused by: " + kafkaText(failure));
+            hint(failure);
+        } else {
+            return super.failed(failure);
         }
-        return words;
+        return FAILURE;
     }
 
-    @Override
-    protected boolean isAnswered(Arguments common) {
-        if (common.has(VERSION)) {
-            out.println(AppInfo.KAFKA_VERSION + " (Commit:" + AppInfo.KAFKA_COMMIT + ")");
-        }
-        return common.has(VERSION);
-    }
-
-    @Override
-    protected int run(String command, Arguments common, Arguments arguments) {
+    private Admin admin() {
         try {
-            throwIfUnclear(command, arguments);
-            try (Admin admin = admin(common)) {
-                ask(admin, command, arguments);
-                return SUCCESS;
-            }
-        } catch (TerseException e) {
-            if (e.getCause() instanceof BootstrapException unreachable) {
-                err.println(unreachable.getMessage());
-                advise(unreachable);
-            } else {
-                err.println(e.getMessage());
-                if (e.getCause() != null) {
-                    hint(e.getCause());
-                }
-            }
-            return FAILURE;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILURE;
-        } catch (ConfigException e) {
-            return notStarted(e);
-        }
-    }
-
-    /** Reports mistakes in the arguments that can be found without a cluster. */
-    private static void throwIfUnclear(String command, Arguments arguments) {
-        if (command.equals("find-hanging")) {
-            if (!arguments.has("topic") && !arguments.has("broker-id")) {
-                throw new TerseException(
-                        "The `find-hanging` command requires either --topic or --broker-id to limit the"
-                                + " scope of the search");
-            }
-            if (!arguments.has("topic") && arguments.has("partition")) {
-                throw new TerseException("The --partition argument requires --topic to be provided");
-            }
-        }
-        if (command.equals("abort") && !arguments.has("start-offset")) {
-            if (!arguments.has("producer-id")) {
-                throw new TerseException("The transaction to abort must be identified either with --start-offset (for"
-                        + " brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch"
-                        + " (for older brokers)");
-            }
-            for (String option : List.of("producer-epoch", "coordinator-epoch")) {
-                if (!arguments.has(option)) {
-                    throw new TerseException("Missing required argument --" + option);
-                }
-            }
-        }
-    }
-
-    private static Admin admin(Arguments common) {
-        try {
-            return connect(common.string(BOOTSTRAP, null), common.string(CONFIG, null), null);
+            return connect(bootstrapServer, commandConfig, null);
         } catch (IOException e) {
             throw Answers.failure("Failed to load admin client properties", e);
         }
     }
 
-    private int notStarted(ConfigException e) {
-        if (isAboutServers(e)) {
-            err.println(
-                    "Exception in thread \"main\" org.apache.kafka.common.KafkaException: Failed to create new KafkaAdminClient");
-            err.println("Caused by: " + kafkaText(e));
-        } else {
-            err.println("Exception in thread \"main\" " + kafkaText(e));
+    /** A subcommand, which uses the connection that the options before it describe. */
+    abstract static class Subcommand implements Callable<Integer> {
+        @ParentCommand
+        TransactionsCommand tool;
+
+        /** @throws UsageException if the options do not go together */
+        void check() {}
+
+        /** Sends the requests and prints the result. */
+        abstract void ask(Admin admin) throws InterruptedException;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            tool.given().require("bootstrap-server");
+            check();
+            try (Admin admin = tool.admin()) {
+                ask(admin);
+                return SUCCESS;
+            }
         }
-        hint(e);
-        return FAILURE;
     }
 
-    private void ask(Admin admin, String command, Arguments arguments) throws InterruptedException {
-        TransactionQueries queries = new TransactionQueries(admin, arguments, out);
-        switch (command) {
-            case "list" -> queries.list();
-            case "describe" -> queries.describe(System.currentTimeMillis());
-            case "describe-producers" -> queries.describeProducers();
-            case "abort" -> queries.abort();
-            default -> {
-                long minutes = arguments.integer("max-transaction-timeout", DEFAULT_TIMEOUT_MINUTES);
-                Integer broker = arguments.has("broker-id") ? arguments.integer("broker-id", -1) : null;
-                Integer partition = arguments.has("partition") ? arguments.integer("partition", -1) : null;
-                new HangingTransactions(admin, broker, minutes * MS_PER_MINUTE, System.currentTimeMillis())
-                        .find(arguments.string("topic", null), partition, out);
+    @Command(
+            name = "list",
+            description = "Prints each transactional id with its coordinator, producer and state.",
+            footer = {
+                "# List the transactions that began more than a minute ago",
+                "kafka-transactions.sh --bootstrap-server localhost:9092 list --duration-filter 60000"
+            })
+    static final class ListAll extends Subcommand {
+        @Option(
+                names = "--duration-filter",
+                paramLabel = "MS",
+                description = "Only transactions that began more than this many ms ago. Default: all.")
+        long durationMs = -1;
+
+        @Override
+        void ask(Admin admin) throws InterruptedException {
+            new TransactionQueries(admin, tool.out).list(durationMs);
+        }
+    }
+
+    @Command(
+            name = "describe",
+            description = "Prints the state, the age and the partitions of one transaction.",
+            footer = {
+                "# Describe each id that the command list prints",
+                "kafka-transactions.sh --bootstrap-server localhost:9092 list | awk 'NR > 1 {print $1}' | xargs -I ID kafka-transactions.sh --bootstrap-server localhost:9092 describe --transactional-id ID"
+            })
+    static final class Describe extends Subcommand {
+        @Option(
+                names = "--transactional-id",
+                paramLabel = "ID",
+                required = true,
+                description = "The producer's transactional.id. Required.")
+        String id;
+
+        @Override
+        void ask(Admin admin) throws InterruptedException {
+            new TransactionQueries(admin, tool.out).describe(id, System.currentTimeMillis());
+        }
+    }
+
+    @Command(
+            name = "describe-producers",
+            description = "Prints the idempotent and transactional producers that a partition remembers.",
+            footer = {
+                "# Show the producers of a partition, and where their open transactions start",
+                "kafka-transactions.sh --bootstrap-server localhost:9092 describe-producers --topic orders --partition 0"
+            })
+    static final class DescribeProducers extends Subcommand {
+        @Option(names = "--topic", paramLabel = "NAME", required = true, description = "The topic. Required.")
+        String topic;
+
+        @Option(
+                names = "--partition",
+                paramLabel = "N",
+                required = true,
+                description = "The number of the partition. Required.")
+        int partition;
+
+        @Option(
+                names = "--broker-id",
+                paramLabel = "ID",
+                description = "Ask the replica on this broker. Default: the leader.")
+        Integer broker;
+
+        @Override
+        void ask(Admin admin) throws InterruptedException {
+            new TransactionQueries(admin, tool.out).describeProducers(new TopicPartition(topic, partition), broker);
+        }
+    }
+
+    @Command(
+            name = "find-hanging",
+            description = "Finds open transactions that no coordinator will end.",
+            footer = {
+                "# Search all partitions of broker 0",
+                "kafka-transactions.sh --bootstrap-server localhost:9092 find-hanging --broker-id 0"
+            })
+    static final class FindHanging extends Subcommand {
+        @Option(
+                names = "--topic",
+                paramLabel = "NAME",
+                description = "Search this topic. Required without --broker-id.")
+        String topic;
+
+        @Option(names = "--partition", paramLabel = "N", description = "Search only this partition of the topic.")
+        Integer partition;
+
+        @Option(
+                names = "--broker-id",
+                paramLabel = "ID",
+                description = "Search the replicas on this broker. Default: the leaders.")
+        Integer broker;
+
+        @Option(
+                names = "--max-transaction-timeout",
+                paramLabel = "MINUTES",
+                description =
+                        "Skip producers that wrote within this time. Use the brokers' transaction.max.timeout.ms, in minutes. Default: ${DEFAULT-VALUE}.")
+        int timeoutMinutes = 15;
+
+        @Override
+        void check() {
+            if (topic == null && broker == null) {
+                throw new UsageException("The `find-hanging` command requires either --topic or --broker-id");
             }
+            if (topic == null && partition != null) {
+                throw new UsageException("The --partition argument requires --topic to be provided");
+            }
+        }
+
+        @Override
+        void ask(Admin admin) throws InterruptedException {
+            new HangingTransactions(admin, broker, timeoutMinutes * MS_PER_MINUTE, System.currentTimeMillis())
+                    .find(topic, partition, tool.out);
+        }
+    }
+
+    @Command(
+            name = "abort",
+            description = "Aborts a hanging transaction in one partition.",
+            footer = {
+                "# Abort the transaction of a producer that find-hanging has printed",
+                "kafka-transactions.sh --bootstrap-server localhost:9092 abort --topic orders --partition 0 --producer-id 4711 --producer-epoch 0 --coordinator-epoch 0"
+            })
+    static final class Abort extends Subcommand {
+        @Option(names = "--topic", paramLabel = "NAME", required = true, description = "The topic. Required.")
+        String topic;
+
+        @Option(
+                names = "--partition",
+                paramLabel = "N",
+                required = true,
+                description = "The number of the partition. Required.")
+        int partition;
+
+        @Heading("Which transaction (the first option, or the other three; find-hanging prints them)")
+        @Option(
+                names = "--start-offset",
+                paramLabel = "OFFSET",
+                description = "Its first offset. The leader then supplies the other three values.")
+        Long startOffset;
+
+        @Option(names = "--producer-id", paramLabel = "ID", description = "The id of its producer.")
+        Long producerId;
+
+        @Option(names = "--producer-epoch", paramLabel = "EPOCH", description = "The epoch of its producer.")
+        Short producerEpoch;
+
+        @Option(names = "--coordinator-epoch", paramLabel = "EPOCH", description = "The epoch of its coordinator.")
+        Integer coordinatorEpoch;
+
+        @Override
+        void check() {
+            if (startOffset != null) {
+                return;
+            }
+            if (producerId == null) {
+                throw new UsageException(
+                        "One of --start-offset, --producer-id is required",
+                        "find-hanging prints both for each hanging transaction.");
+            }
+            if (producerEpoch == null || coordinatorEpoch == null) {
+                throw new UsageException("Missing required argument "
+                        + (producerEpoch == null ? "--producer-epoch" : "--coordinator-epoch"));
+            }
+        }
+
+        @Override
+        void ask(Admin admin) throws InterruptedException {
+            TransactionQueries queries = new TransactionQueries(admin, tool.out);
+            TopicPartition where = new TopicPartition(topic, partition);
+            // A producer without an earlier marker has the coordinator epoch -1. The marker then gets epoch 0.
+            queries.abort(
+                    startOffset != null
+                            ? queries.startingAt(where, startOffset)
+                            : new AbortTransactionSpec(
+                                    where, producerId, producerEpoch, Math.max(0, coordinatorEpoch)));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.tools.acls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclOperation;
@@ -11,14 +12,9 @@ import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.tools.ToolException;
 import io.barnabas.tools.Transcripts;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** See {@link Transcripts}, and explanations of ACLs, which Apache's command does not give. */
 class AclCommandTest {
-    private static final Pattern OPTION = Pattern.compile("(?m)^--([a-z][a-z.-]*)");
     private static final String LAST_LINE = "A principal in super.users of the brokers may do everything.";
 
     private static final Acls ACLS = Acls.of(List.of(
@@ -54,18 +49,6 @@ class AclCommandTest {
     @MethodSource("cases")
     void shouldPrintWhatApachesCommandPrints(Transcripts.Case expected) {
         Transcripts.check(expected, (out, err) -> new AclCommand(InputStream.nullInputStream(), out, err));
-    }
-
-    @Test
-    void shouldExplainExactlyTheOptionsThatAreUnderstood() {
-        Set<String> explained = new TreeSet<>();
-        String usage = new AclCommand(InputStream.nullInputStream(), System.out, System.err).usage();
-        for (Matcher option = OPTION.matcher(usage); option.find(); ) {
-            explained.add(option.group(1));
-        }
-        Set<String> understood = new TreeSet<>();
-        AclCommandOptions.model().names().forEach(understood::add);
-        assertEquals(explained, understood);
     }
 
     private static List<String> explain(String... words) {
@@ -104,8 +87,8 @@ class AclCommandTest {
 
     @Test
     void shouldRefuseToExplainWhatDoesNotExist() {
-        assertThrows(ToolException.class, () -> explain("alice", "Read", "orders"));
-        assertThrows(ToolException.class, () -> explain("alice", "Fly", "topic:orders"));
-        assertThrows(ToolException.class, () -> explain("alice", "Write", "group:g"));
+        assertThrows(UsageException.class, () -> explain("alice", "Read", "orders"));
+        assertThrows(UsageException.class, () -> explain("alice", "Fly", "topic:orders"));
+        assertThrows(UsageException.class, () -> explain("alice", "Write", "group:g"));
     }
 }

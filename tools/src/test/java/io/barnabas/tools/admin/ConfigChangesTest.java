@@ -3,7 +3,7 @@ package io.barnabas.tools.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.barnabas.tools.Options;
+import io.barnabas.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ConfigChangesTest {
     private static ConfigChanges changes(String... args) throws IOException {
-        Options options = ConfigCommandOptions.model();
-        options.parse(args);
-        return ConfigChanges.of(options);
+        return ConfigChanges.of(CommandLine.populateCommand(new ConfigCommandOptions(), args));
     }
 
     @Test
@@ -36,9 +35,9 @@ class ConfigChangesTest {
 
     @Test
     void shouldRefuseWhatIsNoPair() {
-        assertThrows(IllegalArgumentException.class, () -> changes("--add-config", "cleanup.policy=compact,delete"));
-        assertThrows(IllegalArgumentException.class, () -> changes("--add-config", "a=b=c"));
-        assertThrows(IllegalArgumentException.class, () -> changes("--add-config", "a!=b"));
+        assertThrows(UsageException.class, () -> changes("--add-config", "cleanup.policy=compact,delete"));
+        assertThrows(UsageException.class, () -> changes("--add-config", "a=b=c"));
+        assertThrows(UsageException.class, () -> changes("--add-config", "a!=b"));
     }
 
     @Test

@@ -30,10 +30,12 @@ import java.util.function.UnaryOperator;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the commands of a transcript one after the other. The transcripts were compared with Apache Kafka 3.9.2's command
- * line by line. The only differences are hidden passwords, and the order when all users are listed from ZooKeeper.
+ * line by line. The only differences are our own explanations, hidden passwords, and the order when all users are listed from ZooKeeper.
  */
 @Timeout(60)
 class ConfigCommandTest {
@@ -47,13 +49,15 @@ class ConfigCommandTest {
                                 recorded.command().replace(recordedServer, server),
                                 recorded.out(),
                                 recorded.err(),
-                                recorded.exit()),
+                                recorded.exit(),
+                                recorded.ours()),
                         ConfigCommand::new,
                         normalized(recordedServer, server)));
     }
 
     private static UnaryOperator<String> normalized(String recordedServer, String server) {
         return text -> text.replace(server, recordedServer)
+                .replace("Once a broker runs, --bootstrap-server does the same.", "<advice>")
                 .replaceAll("salt=[^,]*,stored_key=[^,]*,server_key=[^,]*", "<credential>")
                 .replaceAll("initializationVector.*?encryptedPassword:[^,\\n]*", "<encrypted>");
     }
@@ -163,5 +167,28 @@ class ConfigCommandTest {
         assertFalse(shown.contains("pencil"), shown);
         assertTrue(shown.contains("iterations=1,password=[hidden]],"), shown);
         assertTrue(shown.endsWith(",b=1 --delete-config ssl.key.password"), shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--broker --add-config=ssl.key.password=pencil",
+                "--ip --add-config=ssl.key.password=pencil",
+                "--entity-type --add-config=ssl.key.password=pencil",
+                "--user a --delete-config SCRAM-SHA-256=[password=pencil]",
+                "--user a --add-config SCRAM-SHA-256=password=pencil",
+                "--user a --add-config [password=pencil]=b",
+                "--user a --add-config password=pencil --add-config password=pencil",
+                "--broker 0 --ad-config=ssl.keystore.key=BEGIN\npencil"
+            })
+    void shouldHideSecretsInUsageErrors(String mistake) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+
+        new ConfigCommand(stream, stream).run(("--bootstrap-server localhost:1 --alter " + mistake).split(" "));
+
+        String shown = out.toString(StandardCharsets.UTF_8);
+        assertTrue(shown.contains("\nExample: "), shown);
+        assertFalse(shown.contains("pencil"), shown);
     }
 }

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.TerseException;
-import io.barnabas.tools.ToolException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +50,7 @@ class PartitionFilterTest {
 
     @Test
     void shouldRefuseWhatIsNoPattern() {
-        assertThrows(ToolException.class, () -> PartitionFilter.ofPatterns("orders:x"));
-        assertThrows(TerseException.class, () -> PartitionFilter.of("orders", "1-2"));
+        assertThrows(UsageException.class, () -> PartitionFilter.ofPatterns("orders:x"));
+        assertThrows(UsageException.class, () -> PartitionFilter.of("orders", "1-2"));
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command with a server that has SASL. Its output was recorded from Apache Kafka 3.9. */
+/** The command with a server that has SASL. Its output was recorded from Apache Kafka 3.9, except for the advice. */
 class ZkSecurityMigratorTest {
     private static final String MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule required ";
 
@@ -63,7 +63,7 @@ class ZkSecurityMigratorTest {
     @Test
     void shouldWarnOfMissingPathsAndGoOnUnlessTheyAreChecked() {
         String connect = "--zookeeper.connect=" + zookeeper.getConnectString();
-        String advice = "That might be due to an incorrect chroot is specified when executing the command.\n";
+        String advice = "Check that --zookeeper.connect ends with the same path as the brokers' zookeeper.connect.\n";
 
         Run checked = run("--zookeeper.acl", "secure", "--enable.path.check", connect);
         Run secured = run("--zookeeper.acl", "secure", connect);

@@ -129,10 +129,8 @@ class ConnectorCommandTest {
         URI address = URI.create("http://127.0.0.1:" + worker.getAddress().getPort());
         List<String> all = new ArrayList<>(List.of(address.toString()));
         all.addAll(List.of(arguments));
-        return new ConnectorCommand(
-                        address,
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8))
-                .run(all.toArray(String[]::new));
+        ConnectorCommand command = new ConnectorCommand(
+                new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
+        return command.run(all.toArray(String[]::new)) == 0;
     }
 }

@@ -10,6 +10,9 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the steps interpret the responses that they get. */
@@ -49,6 +52,75 @@ class StepsTest {
     @Test
     void shouldFailWhenTheBrokerKnowsNobody() {
         assertTrue(MetadataStep.judge(new MetadataResponseData()).failed());
+    }
+
+    private static MetadataResponseTopic topic(String name, MetadataResponsePartition... partitions) {
+        return new MetadataResponseTopic().setName(name).setPartitions(List.of(partitions));
+    }
+
+    /** A partition on the brokers 0 to 2. Its first in-sync replica leads. */
+    private static MetadataResponsePartition inSync(Integer... isr) {
+        return partition(isr[0], List.of(0, 1, 2), List.of(isr));
+    }
+
+    /** Judges the topics in a cluster with the live brokers 0 to 2. */
+    private static Finding tolerance(Map<String, Integer> minIsrs, List<MetadataResponseTopic> topics) {
+        MetadataResponseData cluster = new MetadataResponseData()
+                .setBrokers(Stream.of(0, 1, 2)
+                        .map(id -> new MetadataResponseBroker().setNodeId(id))
+                        .toList());
+        return ToleranceStep.judge(cluster, topics, minIsrs);
+    }
+
+    @Test
+    void shouldCountTheToleratedFailuresOfTheWeakestPartition() {
+        Finding finding = tolerance(
+                Map.of("healthy", 2, "lagging", 2, "single", 2, "stale", 1),
+                List.of(
+                        topic("healthy", inSync(0, 1, 2)),
+                        topic("hidden", inSync(0, 1, 2)),
+                        topic("lagging", inSync(0, 1, 2), inSync(1, 2)),
+                        topic("single", partition(0, List.of(0), List.of(0))),
+                        topic("stale", partition(0, List.of(0, 1, 7), List.of(0, 1, 7)))));
+
+        assertEquals(Verdict.OK, finding.verdict());
+        assertEquals(
+                List.of(
+                        "0 for reads and acknowledged records, 0 for writes with acks=all: single",
+                        "1 for reads and acknowledged records, 0 for writes with acks=all: lagging",
+                        "1 for reads and acknowledged records, 1 for writes with acks=all: stale",
+                        "2 for reads and acknowledged records, 1 for writes with acks=all: healthy",
+                        "2 for reads and acknowledged records, unknown for writes"
+                                + " (no permission to read min.insync.replicas?): hidden"),
+                finding.advice());
+    }
+
+    @Test
+    void shouldWarnOfTopicsWithTooManyFailuresAlready() {
+        Finding finding = tolerance(
+                Map.of("offline", 1, "strict", 3),
+                List.of(
+                        topic("strict", inSync(0, 1)),
+                        topic("offline", inSync(0, 1, 2), partition(-1, List.of(7), List.of(7)))));
+
+        assertEquals(Verdict.WARN, finding.verdict());
+        assertEquals(
+                List.of(
+                        "a partition is offline already: offline",
+                        "1 for reads and acknowledged records, and writes with acks=all fail already: strict"),
+                finding.advice());
+    }
+
+    @Test
+    void shouldPutThousandsOfEqualTopicsIntoOneLine() {
+        List<MetadataResponseTopic> topics = IntStream.range(1000, 4000)
+                .mapToObj(number -> topic("t" + number, inSync(0, 1, 2)))
+                .toList();
+
+        List<String> lines = tolerance(Map.of(), topics).advice();
+
+        assertEquals(1, lines.size());
+        assertTrue(lines.get(0).endsWith("t1008, t1009 and 2990 more (--topic shows one)"), lines.get(0));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -57,6 +58,21 @@ class LayersTest {
                 .should()
                 .accessTargetWhere(targetOwner(name("org.apache.zookeeper.ZooKeeper"))
                         .and(not(target(nameMatching("<init>|getSession(Id|Passwd|Timeout)|getState|getTestable")))))
+                .check(product);
+    }
+
+    @Test
+    void shouldMakeEveryCommandAPicocliCommand() {
+        classes()
+                .that()
+                .containAnyMethodsThat(name("main"))
+                .and()
+                .resideInAnyPackage("io.barnabas.tools..", "io.barnabas.sql..", "io.barnabas.development..")
+                .and()
+                .resideOutsideOfPackage("io.barnabas.tools.container") // a step of the container's launcher
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo("io.barnabas.cli.BaseCommand")
                 .check(product);
     }
 

@@ -97,36 +97,41 @@ final class ApacheTools {
 
     private static Map<String, List<String>> transcript(Server.Broker broker, Path work) {
         try (Server server = Server.start(broker, work)) {
-            Path transcript = work.resolve("transcript");
             Installation.write(
                     work.resolve("delete.json"),
                     "{\"version\":1,\"partitions\":[{\"topic\":\"compacted\",\"partition\":0,\"offset\":1}]}");
-            Installation.write(
-                    work.resolve("log4j.properties"),
-                    "log4j.rootLogger=ERROR, stderr",
-                    "log4j.appender.stderr=org.apache.log4j.ConsoleAppender",
-                    "log4j.appender.stderr.layout=org.apache.log4j.PatternLayout",
-                    "log4j.appender.stderr.Target=System.err");
-            List<String> command = List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx256m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Dlog4j.configuration=file:" + work.resolve("log4j.properties"),
-                    "-cp",
-                    LIBS + "/*:" + CLASSES,
-                    ToolDriver.class.getName(),
-                    CLASSES.resolve(COMMANDS).toString(),
-                    transcript.toString(),
-                    server.bootstrap(),
-                    server.data().toString());
-            try (RunningProcess driver = RunningProcess.start("tools-" + broker, work, Map.of(), command)) {
-                driver.awaitExit(LIMIT);
-            }
-            return answers(Files.readAllLines(transcript));
+            return answers(drive(work, CLASSES.resolve(COMMANDS), server.bootstrap(), server.data()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Runs a file of command lines with {@link ToolDriver} and returns its transcript. */
+    static List<String> drive(Path work, Path commands, String bootstrap, Path data) throws IOException {
+        Path transcript = work.resolve("transcript");
+        Installation.write(
+                work.resolve("log4j.properties"),
+                "log4j.rootLogger=ERROR, stderr",
+                "log4j.appender.stderr=org.apache.log4j.ConsoleAppender",
+                "log4j.appender.stderr.layout=org.apache.log4j.PatternLayout",
+                "log4j.appender.stderr.Target=System.err");
+        List<String> command = List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dlog4j.configuration=file:" + work.resolve("log4j.properties"),
+                "-cp",
+                LIBS + "/*:" + CLASSES,
+                ToolDriver.class.getName(),
+                commands.toString(),
+                transcript.toString(),
+                bootstrap,
+                data.toString());
+        try (RunningProcess driver = RunningProcess.start("tools-" + work.getFileName(), work, Map.of(), command)) {
+            driver.awaitExit(LIMIT);
+        }
+        return Files.readAllLines(transcript);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +49,19 @@ final class ToolDriver {
             Map.entry("kafka-verifiable-producer", "org.apache.kafka.tools.VerifiableProducer"),
             Map.entry("kafka-verifiable-consumer", "org.apache.kafka.tools.VerifiableConsumer"),
             Map.entry("kafka-dump-log", "kafka.tools.DumpLogSegments"),
+            Map.entry("kafka-acls", "kafka.admin.AclCommand"),
+            Map.entry("kafka-delegation-tokens", "org.apache.kafka.tools.DelegationTokenCommand"),
+            Map.entry("kafka-features", "org.apache.kafka.tools.FeatureCommand"),
+            Map.entry("kafka-jmx", "org.apache.kafka.tools.JmxTool"),
+            Map.entry("kafka-leader-election", "org.apache.kafka.tools.LeaderElectionCommand"),
+            Map.entry("kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
+            Map.entry("kafka-replica-verification", "org.apache.kafka.tools.ReplicaVerificationTool"),
+            Map.entry("kafka-transactions", "org.apache.kafka.tools.TransactionsCommand"),
+            Map.entry("zookeeper-security-migration", "kafka.admin.ZkSecurityMigrator"),
             Map.entry("kafka-streams-application-reset", "org.apache.kafka.tools.StreamsResetter"));
+
+    /** Tools that print their last output in a JVM shutdown hook, or whose help ends with System.exit. */
+    private static final Set<String> OWN_JVM = Set.of("kafka-verifiable-producer", "kafka-cluster", "kafka-features");
 
     /** A stream whose target can change. All tools share it as System.out, because they keep the stream that they first see. */
     private static final class Switch extends OutputStream {
@@ -141,7 +154,7 @@ final class ToolDriver {
         out.to(said);
         err.to(warned);
         exit = new CompletableFuture<>();
-        Runnable tool = command[0].equals("kafka-verifiable-producer") ? () -> spawn(command) : () -> call(command);
+        Runnable tool = OWN_JVM.contains(command[0]) ? () -> spawn(command) : () -> call(command);
         Thread thread = new Thread(tool, "tool");
         thread.setDaemon(true);
         thread.start();
@@ -162,7 +175,7 @@ final class ToolDriver {
         return transcript;
     }
 
-    /** Runs a tool in its own JVM. This is for a tool that prints its last output in a JVM shutdown hook. */
+    /** Runs a tool in its own JVM. */
     private void spawn(String[] command) {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

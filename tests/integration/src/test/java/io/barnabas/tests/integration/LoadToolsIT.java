@@ -96,8 +96,7 @@ class LoadToolsIT {
                 "--hide-header");
         assertEquals(0, consumed.awaitExit(LIMIT), consumed.transcript());
         assertEquals(
-                "WARNING: Exiting before consuming the expected number of messages: timeout (1500 ms) exceeded."
-                        + " You can use the --timeout option to increase the timeout.",
+                "WARNING: Exiting before consuming the expected number of messages: timeout (1500 ms) exceeded.",
                 consumed.out().get(0));
         assertEquals("10", CONSUMER_TOTAL.matcher(consumed.out().get(1)).replaceAll("$1"), consumed.transcript());
     }

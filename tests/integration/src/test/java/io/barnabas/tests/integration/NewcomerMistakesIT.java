@@ -100,16 +100,23 @@ class NewcomerMistakesIT {
                         .says("DNS resolution failed for " + NOWHERE, "check the spelling of the host"),
                 Mistake.typed("localhot", 1, "kafka-doctor.sh", "--bootstrap-server", "localhot:9092")
                         .says("'localhot' cannot be resolved", "Did you mean localhost?"),
+                misspeltHost("kafka-console-producer.sh"),
+                misspeltHost("kafka-console-consumer.sh"),
                 Mistake.typed("no port", 1, "kafka-topics.sh", "--bootstrap-server", "localhost", "--list")
                         .says("Invalid url in bootstrap.servers: localhost", "write host:port"),
                 Mistake.typed("no server", 1, "kafka-topics.sh", "--list")
-                        .says("--bootstrap-server must be specified", "--bootstrap-server localhost:9092"),
+                        .says("Missing required argument \"[bootstrap-server]\"", "--bootstrap-server localhost:9092"),
                 Mistake.typed("ZooKeeper's port", 1, "kafka-topics.sh", "--bootstrap-server", zooKeeper, "--list")
                         .says("closed the connection without an answer", "ZooKeeper's port is 2181"),
                 Mistake.typed("ZooKeeper's port, examined", 1, "kafka-doctor.sh", "--bootstrap-server", zooKeeper)
                         .says("This is ZooKeeper's port. Clients connect to a broker"),
                 Mistake.typed("broker's port for ZooKeeper's", 1, "zookeeper-shell.sh", wrongPort, "ls", "/")
                         .says("nothing listens on " + wrongPort, "whether ZooKeeper runs"));
+    }
+
+    private static Mistake misspeltHost(String script) {
+        return Mistake.typed("localhot, " + script, 1, script, "--bootstrap-server", "localhot:9092", "--topic", "t")
+                .says("Hint: did you mean localhost:9092?");
     }
 
     private static List<Mistake> topics() {
@@ -150,6 +157,8 @@ class NewcomerMistakesIT {
                         .says("larger than 1048576", "max.request.size", "max.message.bytes"),
                 Mistake.typed("producer without a server", 1, "kafka-console-producer.sh", "--topic", "orders")
                         .says("bootstrap-server", "--bootstrap-server localhost:9092"),
+                here("Avro producer without a topic", 1, "kafka-avro-console-producer.sh")
+                        .says("| kafka-avro-console-producer.sh --bootstrap-server", "value.schema="),
                 here("producer without a topic", 1, "kafka-console-producer.sh")
                         .says("Missing required argument \"[topic]\""),
                 here(
@@ -199,6 +208,67 @@ class NewcomerMistakesIT {
                 Mistake.typed("no properties file", 1, "kafka-server-start.sh").says("USAGE"),
                 Mistake.typed("another folder's properties", 1, "kafka-server-start.sh", "conf/server.properties")
                         .says("conf/server.properties does not exist"));
+    }
+
+    @Test
+    void shouldTellAProducerOfASimilarTopicOnlyUntilItsOwnExists() {
+        succeed("", "kafka-topics.sh", "--create", "--topic", "invoices");
+        List<String> hint = List.of("Hint: there is no topic 'invoces', so it is created if automatic creation is on."
+                + " Did you mean 'invoices'?");
+
+        // Without a record, nothing creates the topic.
+        assertEquals(hint, hints(succeed("", "kafka-console-producer.sh", "--topic", "invoces")));
+        assertEquals(hint, hints(succeed("one\n", "kafka-console-producer.sh", "--topic", "invoces")));
+        assertEquals(List.of(), hints(succeed("two\n", "kafka-console-producer.sh", "--topic", "invoces")));
+        assertEquals(List.of(), hints(succeed("", "kafka-console-producer.sh", "--topic", "unlike-any-other")));
+    }
+
+    @Test
+    void shouldTellAConsumerOfASimilarTopic() {
+        succeed("", "kafka-topics.sh", "--create", "--topic", "refunds");
+
+        RunningProcess misspelt = succeed("", "kafka-console-consumer.sh", "--topic", "refnds", "--timeout-ms", "1");
+        RunningProcess right = succeed("", "kafka-console-consumer.sh", "--topic", "refunds", "--timeout-ms", "1");
+
+        assertTrue(hints(misspelt).toString().contains("Did you mean 'refunds'?"), misspelt.transcript());
+        assertEquals(List.of(), misspelt.out());
+        assertEquals(List.of(), hints(right));
+    }
+
+    @Test
+    void shouldWarnOfMorePartitionsOnlyIfTheTopicHoldsRecords() {
+        succeed("", "kafka-topics.sh", "--create", "--topic", "growing");
+
+        RunningProcess empty = succeed("", "kafka-topics.sh", "--alter", "--topic", "growing", "--partitions", "2");
+        succeed("one\n", "kafka-console-producer.sh", "--topic", "growing");
+        RunningProcess filled = succeed("", "kafka-topics.sh", "--alter", "--topic", "growing", "--partitions", "3");
+
+        assertEquals(List.of(), empty.err());
+        assertEquals(1, filled.err().size(), filled.transcript());
+        assertTrue(filled.said("With 3 partitions instead of 2, keys will map to other"), filled.transcript());
+        assertEquals(List.of(), empty.out());
+        assertEquals(List.of(), filled.out());
+    }
+
+    @Test
+    void shouldTellThatTopicsOnOneBrokerTolerateNoFailure() {
+        String none = "0 for reads and acknowledged records, 0 for writes with acks=all: ";
+
+        RunningProcess all = succeed("", "kafka-doctor.sh");
+        RunningProcess one = succeed("", "kafka-doctor.sh", "--topic", "orders");
+
+        assertTrue(all.said(none), all.transcript());
+        assertTrue(one.out().stream().anyMatch(line -> line.endsWith(none + "orders")), one.transcript());
+    }
+
+    private static RunningProcess succeed(String input, String script, String... arguments) {
+        RunningProcess tool = cluster.toolWithInput(input, script, arguments);
+        assertEquals(0, tool.awaitExit(LIMIT), tool.transcript());
+        return tool;
+    }
+
+    private static List<String> hints(RunningProcess tool) {
+        return tool.err().stream().filter(line -> line.startsWith("Hint: ")).toList();
     }
 
     @Test

@@ -1,0 +1,162 @@
+package io.barnabas.cli;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
+
+/**
+ * The base of every command. It parses the command line, prints help, reports errors and decides the exit code. An instance runs once.
+ *
+ * <p>A subclass has Picocli's annotations. {@code Command.name} is its script in {@code bin/}, {@code description} says what it is for,
+ * and {@code footer} has its examples as lines of a shell script: a comment, then the command. Tests run them. A subcommand is a {@code
+ * Callable<Integer>}, which is called instead of {@link #call}. An option before a subcommand must not be {@code required},
+ * because Picocli would then refuse {@code SUBCOMMAND --help}: use {@link GivenOptions#require}.
+ */
+public abstract class BaseCommand implements Callable<Integer> {
+    public static final int SUCCESS = 0;
+    public static final int FAILURE = 1;
+
+    /** Starts every line of advice. */
+    public static final String HINT = "Hint: ";
+
+    static {
+        // Picocli would load the classes of these packages at every start. No command has an option of such a type.
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*|java\\.time\\..*");
+        System.setProperty("picocli.disable.closures", "true");
+    }
+
+    public final PrintStream out;
+    public final PrintStream err;
+    private final Syntax syntax;
+    private ParseResult parsed;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Print this help.")
+    boolean help;
+
+    protected BaseCommand(Syntax syntax, PrintStream out, PrintStream err) {
+        this.syntax = syntax;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Runs the command from {@code main}, flushes its output and exits with its exit code. */
+    public static void exit(BaseCommand command, String[] args) {
+        int exitCode = command.run(args);
+        command.out.flush();
+        command.err.flush();
+        System.exit(exitCode);
+    }
+
+    /** Runs the command and returns its exit code. */
+    public final int run(String... args) {
+        CommandLine commandLine = commandLine();
+        if (args.length > 1 && args[0].equals(Completion.OPTION)) {
+            Completion.candidates(commandLine.getCommandSpec(), List.of(args).subList(1, args.length))
+                    .forEach(out::println);
+            return SUCCESS;
+        }
+        parsed = commandLine.parseArgs(syntax.normalize(args, commandLine.getCommandSpec()));
+        List<CommandLine> commands = parsed.asCommandLineList();
+        CommandLine last = commands.get(commands.size() - 1);
+        try {
+            for (CommandLine command : commands) {
+                boolean unknownSubcommand = !command.getSubcommands().isEmpty()
+                        && !command.getUnmatchedArguments().isEmpty();
+                if (command.isUsageHelpRequested() && !unknownSubcommand) {
+                    if (syntax == Syntax.JOPT) {
+                        Mistakes.checkUnmatched(parsed, syntax);
+                    }
+                    out.print(HelpText.of(command));
+                    // Apache's commands fail after their help.
+                    return syntax == Syntax.STANDARD ? SUCCESS : FAILURE;
+                }
+            }
+            Mistakes.check(parsed, syntax);
+            if (parsed.isVersionHelpRequested()) {
+                out.println(version());
+                return SUCCESS;
+            }
+            return last.<Callable<Integer>>getCommand().call();
+        } catch (UsageException e) {
+            printMistake(e, last.getCommandSpec());
+            return exitCodeAfter(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return FAILURE;
+        } catch (Exception e) {
+            out.flush();
+            return failed(e);
+        }
+    }
+
+    /** Returns Picocli's model and parser of this command. */
+    public final CommandLine commandLine() {
+        CommandLine commandLine = new CommandLine(this);
+        if (syntax == Syntax.JOPT) {
+            commandLine
+                    .getCommandSpec()
+                    .addOption(OptionSpec.builder("--version")
+                            .versionHelp(true)
+                            .description("Print the release of Apache Kafka that this command is compatible with.")
+                            .build());
+        }
+        syntax.configure(commandLine);
+        return commandLine;
+    }
+
+    /**
+     * Does the work, and returns the exit code. A command with subcommands does not override it.
+     *
+     * @throws UsageException if the options do not go together
+     * @throws Exception any other failure, which {@link #failed} reports
+     */
+    @Override
+    public Integer call() throws Exception {
+        throw new UsageException("One of the commands "
+                + String.join(", ", parsed.commandSpec().subcommands().keySet()) + " is required");
+    }
+
+    /** Reports a failure of {@link #call} without a stack trace, and returns the exit code. */
+    protected int failed(Exception failure) {
+        err.println(failure.getMessage() == null ? failure : failure.getMessage());
+        return FAILURE;
+    }
+
+    /** The answer to an option with {@code versionHelp}. */
+    protected String version() {
+        return BaseCommand.class.getPackage().getImplementationVersion();
+    }
+
+    /** The exit code after a usage error. Some of Apache's commands succeed. */
+    protected int exitCodeAfter(UsageException mistake) {
+        return FAILURE;
+    }
+
+    /** The options on the command line, for checks of their combinations. */
+    public final GivenOptions given() {
+        return new GivenOptions(parsed);
+    }
+
+    /** Prints the advice on standard error, unless it is null. */
+    public final void hint(String advice) {
+        if (advice != null) {
+            err.println(HINT + advice);
+        }
+    }
+
+    private void printMistake(UsageException mistake, CommandSpec command) {
+        err.println(mistake.getMessage());
+        hint(parsed.originalArgs().isEmpty() ? "--help describes the command and its options." : mistake.hint());
+        err.println("Example: " + HelpText.example(command, mistake.getMessage(), parsed.originalArgs()));
+    }
+}

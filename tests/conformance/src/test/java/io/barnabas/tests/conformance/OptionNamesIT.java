@@ -1,0 +1,106 @@
+package io.barnabas.tests.conformance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.barnabas.tests.integration.Help;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the names of the options and subcommands in our help with those that Apache's commands print. */
+class OptionNamesIT {
+    private static final Set<String> NOT_IN_APACHE = Set.of(
+            "kafka-avro-console-consumer.sh",
+            "kafka-avro-console-producer.sh",
+            "kafka-dev.sh",
+            "kafka-doctor.sh",
+            Help.SQL);
+
+    /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */
+    private static final Map<String, List<String>> ADDED = Map.of();
+
+    /** The left column of an option table of JOpt, argparse4j or Picocli. JOpt marks a required option with a star. */
+    private static final Pattern OPTION = Pattern.compile("(?:\\* | {0,6})(--?[a-zA-Z].*?)(?: {2,}.*)?");
+
+    private static final Pattern NAME = Pattern.compile("(?:^|, )(--?[\\w.-]+)");
+    private static final Pattern APACHE_SUBCOMMAND = Pattern.compile(" {4}([a-z-]+)(?: {2,}.*)?");
+
+    @TempDir
+    Path work;
+
+    @TestFactory
+    List<DynamicTest> shouldHaveApachesOptionsAndSubcommands() throws IOException {
+        List<Help> ours = Help.scripts().parallelStream()
+                .filter(script -> !NOT_IN_APACHE.contains(script))
+                .flatMap(script -> Help.of(work, script).stream())
+                .toList();
+        Map<String, List<String>> apache = apacheHelp(ours);
+        return ours.stream()
+                .map(help -> dynamicTest(help.command(), () -> compare(apache.get(commandLine(help)), help)))
+                .toList();
+    }
+
+    private static void compare(List<String> apache, Help ours) {
+        Set<String> expected = options(apache);
+        expected.add("-h");
+        for (String added : ADDED.getOrDefault(ours.command(), List.of())) {
+            assertTrue(expected.add(added), "Apache has " + added + " too");
+        }
+        assertEquals(expected, options(ours.lines()), ours.command());
+
+        Set<String> subcommands = new TreeSet<>();
+        apache.stream()
+                .map(APACHE_SUBCOMMAND::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> subcommands.add(line.group(1)));
+        assertEquals(subcommands, new TreeSet<>(ours.subcommands()), ours.command());
+    }
+
+    /** Returns the names in an option table. An equals sign follows those that take an argument. */
+    private static Set<String> options(List<String> help) {
+        Set<String> names = new TreeSet<>();
+        for (String line : help) {
+            Matcher option = OPTION.matcher(line);
+            if (option.matches()) {
+                String argument = NAME.matcher(option.group(1)).replaceAll("").isBlank() ? "" : "=";
+                NAME.matcher(option.group(1)).results().forEach(name -> names.add(name.group(1) + argument));
+            }
+        }
+        return names;
+    }
+
+    private static String commandLine(Help help) {
+        return help.command().replace(".sh", "") + " --help";
+    }
+
+    /** Returns the lines that Apache prints on either stream, by command line. */
+    private Map<String, List<String>> apacheHelp(List<Help> ours) throws IOException {
+        Path commands = Files.write(
+                work.resolve("commands"),
+                ours.stream().map(OptionNamesIT::commandLine).toList());
+        Map<String, List<String>> help = new HashMap<>();
+        List<String> lines = new ArrayList<>();
+        for (String line : ApacheTools.drive(work, commands, "", work)) {
+            if (line.startsWith("$ ")) {
+                lines = new ArrayList<>();
+                help.put(line.substring(2), lines);
+            } else {
+                lines.add(line.replaceFirst("^! ", ""));
+            }
+        }
+        return help;
+    }
+}

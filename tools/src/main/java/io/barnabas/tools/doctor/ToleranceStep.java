@@ -1,0 +1,157 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.clients.DirectConnection;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.tools.doctor.Finding.Verdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Says how many more brokers may fail for each topic. Topics with the same numbers share a line, and the weakest come first. */
+final class ToleranceStep implements Step {
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final int TOPICS_PER_REQUEST = 500;
+    private static final int NAMES_SHOWN = 10;
+
+    private final String topic;
+
+    /** @param topic null for all topics */
+    ToleranceStep(String topic) {
+        this.topic = topic;
+    }
+
+    @Override
+    public String name() {
+        return "tolerance";
+    }
+
+    @Override
+    public Finding examine(Examination examination) {
+        List<MetadataResponseTopic> topics = examination.metadata().topics().stream()
+                .filter(each -> !each.partitions().isEmpty() && (topic == null || topic.equals(each.name())))
+                .toList();
+        if (topics.isEmpty()) {
+            return Finding.skipped("no topic to look at");
+        }
+        try {
+            return judge(examination.metadata(), topics, minIsrs(examination, topics));
+        } catch (IOException | SchemaException | ApiException e) {
+            return Finding.warn(
+                    examination.speaking() + " did not tell the settings of the topics: " + e.getMessage(),
+                    "Try a longer --timeout-ms, or one topic with --topic.");
+        }
+    }
+
+    /** Returns min.insync.replicas of the topics whose settings the client may read. */
+    private static Map<String, Integer> minIsrs(Examination examination, List<MetadataResponseTopic> topics)
+            throws IOException {
+        Map<String, Integer> minIsrs = new HashMap<>();
+        Server server = examination.speaking();
+        try (DirectConnection connection =
+                examination.connect(server, examination.addresses().get(server))) {
+            for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
+                DescribeConfigsRequestData request =
+                        request(topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)));
+                connection
+                        .ask(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
+                        .results()
+                        .forEach(result -> result.configs()
+                                .forEach(only -> minIsrs.put(result.resourceName(), Integer.valueOf(only.value()))));
+            }
+        }
+        return minIsrs;
+    }
+
+    private static DescribeConfigsRequestData request(List<MetadataResponseTopic> topics) {
+        return new DescribeConfigsRequestData()
+                .setResources(topics.stream()
+                        .map(each -> new DescribeConfigsResource()
+                                .setResourceType(ConfigResource.Type.TOPIC.id())
+                                .setResourceName(each.name())
+                                .setConfigurationKeys(List.of(MIN_ISR)))
+                        .toList());
+    }
+
+    static Finding judge(
+            MetadataResponseData cluster, List<MetadataResponseTopic> topics, Map<String, Integer> minIsrs) {
+        Set<Integer> live =
+                cluster.brokers().stream().map(MetadataResponseBroker::nodeId).collect(Collectors.toSet());
+        Map<Tolerance, List<String>> groups = new TreeMap<>(Tolerance.WEAKEST_FIRST);
+        for (MetadataResponseTopic each : topics) {
+            groups.computeIfAbsent(Tolerance.of(each, live, minIsrs.get(each.name())), first -> new ArrayList<>())
+                    .add(each.name());
+        }
+        List<String> lines = new ArrayList<>();
+        groups.forEach((tolerance, names) -> lines.add(tolerance.text() + ": " + some(names)));
+        boolean impaired = groups.keySet().stream().anyMatch(Tolerance::isImpaired);
+        return new Finding(
+                impaired ? Verdict.WARN : Verdict.OK, "broker failures that each topic tolerates now", lines);
+    }
+
+    private static String some(List<String> names) {
+        String shown = names.stream().sorted().limit(NAMES_SHOWN).collect(Collectors.joining(", "));
+        int more = names.size() - NAMES_SHOWN;
+        return more > 0 ? shown + " and " + more + " more (--topic shows one)" : shown;
+    }
+
+    /**
+     * The failures that the weakest partitions of a topic tolerate. A negative number means that too many have failed already.
+     *
+     * @param reads with one in-sync replica left
+     * @param writes with enough in-sync replicas left for acks=all; null if that minimum is unknown
+     */
+    private record Tolerance(int reads, Integer writes) {
+        static final Comparator<Tolerance> WEAKEST_FIRST = Comparator.comparingInt(Tolerance::reads)
+                .thenComparing(Tolerance::writes, Comparator.nullsLast(Comparator.naturalOrder()));
+
+        static Tolerance of(MetadataResponseTopic topic, Set<Integer> live, Integer minIsr) {
+            int reads = Integer.MAX_VALUE;
+            int writes = Integer.MAX_VALUE;
+            for (MetadataResponsePartition partition : topic.partitions()) {
+                if (!live.contains(partition.leaderId())) {
+                    return new Tolerance(-1, -1);
+                }
+                int inSync = (int)
+                        partition.isrNodes().stream().filter(live::contains).count();
+                reads = Math.min(reads, inSync - 1);
+                if (minIsr != null) {
+                    // A leader never requires more in-sync replicas than the partition has replicas.
+                    int required = Math.min(minIsr, partition.replicaNodes().size());
+                    writes = Math.min(writes, Math.max(-1, inSync - required));
+                }
+            }
+            return new Tolerance(reads, minIsr == null ? null : writes);
+        }
+
+        boolean isImpaired() {
+            return writes != null && writes < 0;
+        }
+
+        String text() {
+            if (reads < 0) {
+                return "a partition is offline already";
+            }
+            String data = reads + " for reads and acknowledged records, ";
+            if (writes == null) {
+                return data + "unknown for writes (no permission to read " + MIN_ISR + "?)";
+            }
+            return data + (writes < 0 ? "and writes with acks=all fail already" : writes + " for writes with acks=all");
+        }
+    }
+}
