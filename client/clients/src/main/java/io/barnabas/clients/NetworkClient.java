@@ -347,9 +347,8 @@ public final class NetworkClient implements AutoCloseable {
         if (!connection.isEstablished() && settings.security() != ClientSecurity.PLAINTEXT) {
             log.warn(
                     LOGGER,
-                    start + "during authentication. This may happen due to any of the following reasons: (1) Firewall"
-                            + " blocking Kafka TLS traffic (eg it may only allow HTTPS traffic), (2) Transient network"
-                            + " issue.");
+                    start + "during authentication. If this repeats, compare security.protocol with the broker's"
+                            + " listeners, and check that the network lets TLS through to this port.");
         } else if (rejected && settings.security().login() == null && !rejectionExplained) {
             rejectionExplained = true;
             log.warn(

@@ -13,8 +13,8 @@ public final class CommitFailedException extends RuntimeException {
 
     /** The group has rebalanced without this member, because it did not poll in time. */
     static CommitFailedException tooSlow(int maxPollIntervalMs) {
-        return new CommitFailedException("Offset commit cannot be completed since the group has already rebalanced and "
-                + "assigned the partitions to another member: the time between two calls of poll() was longer than "
+        return new CommitFailedException("Offset commit cannot be completed since the group has already rebalanced. "
+                + "Another member owns the partitions now: two calls of poll() were further apart than "
                 + "max.poll.interval.ms (" + maxPollIntervalMs + " ms), or heartbeats did not arrive for "
                 + "session.timeout.ms. Raise max.poll.interval.ms, or handle fewer records per poll() by lowering "
                 + "max.poll.records.");
@@ -23,11 +23,10 @@ public final class CommitFailedException extends RuntimeException {
     /** This consumer is no member of the group any more, or not yet. */
     static CommitFailedException noMember(int maxPollIntervalMs) {
         return new CommitFailedException(
-                "Offset commit cannot be completed since the consumer is not part of an active group for auto"
-                        + " partition assignment; it is likely that the consumer was kicked out of the group, as happens"
-                        + " when poll() is not called for max.poll.interval.ms (" + maxPollIntervalMs
-                        + " ms). Raise "
-                        + "max.poll.interval.ms, or handle fewer records per poll() by lowering max.poll.records.");
+                "Offset commit cannot be completed since the consumer is not part of an active group. A consumer loses"
+                        + " its membership if it does not call poll() for max.poll.interval.ms (" + maxPollIntervalMs
+                        + " ms). Raise max.poll.interval.ms, or handle fewer records per poll() by lowering"
+                        + " max.poll.records.");
     }
 
     /** The consumer's group metadata is out of date, so its offsets cannot be part of the transaction (KIP-447). */

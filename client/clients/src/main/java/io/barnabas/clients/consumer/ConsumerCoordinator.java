@@ -332,10 +332,8 @@ final class ConsumerCoordinator implements GroupProtocol {
         if (!subscriptions.covers(assigned)) {
             log.warn(
                     LOGGER,
-                    "We received an assignment " + assigned + " that doesn't match our current subscription "
-                            + subscriptions.topics()
-                            + "; it is likely that the subscription has changed since we joined the "
-                            + "group. Will try re-join the group with current subscription");
+                    "The assignment " + assigned + " does not match the subscription " + subscriptions.topics()
+                            + ", which may have changed during the rebalance. Joining the group again.");
             membership.requestRejoin("received assignment does not match the current subscription");
             return;
         }

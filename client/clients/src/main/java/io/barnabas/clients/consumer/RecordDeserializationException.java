@@ -12,7 +12,7 @@ public final class RecordDeserializationException extends RuntimeException {
     RecordDeserializationException(TopicPartition partition, long offset, RuntimeException cause) {
         super(
                 "Error deserializing key/value for partition " + partition + " at offset " + offset
-                        + ". If needed, please seek past the record to continue consumption.",
+                        + ". To skip this record, seek to offset " + (offset + 1) + ".",
                 cause);
         this.partition = partition;
         this.offset = offset;

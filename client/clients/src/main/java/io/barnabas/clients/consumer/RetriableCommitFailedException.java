@@ -6,8 +6,7 @@ public final class RetriableCommitFailedException extends RuntimeException {
 
     RetriableCommitFailedException(Throwable cause) {
         super(
-                "Offset commit failed with a retriable exception. You should retry committing the latest consumed "
-                        + "offsets.",
+                "Offset commit failed with a retriable exception. The next successful commit makes up for it.",
                 cause,
                 false,
                 false);

@@ -158,8 +158,8 @@ public final class ProducerConfig {
         if (acks() != -1) {
             throwIf(
                     asked,
-                    "Must set acks to all in order to use the idempotent producer. Otherwise we cannot "
-                            + "guarantee idempotence.");
+                    "Must set acks to all in order to use the idempotent producer. To keep your acks, set"
+                            + " enable.idempotence=false.");
             return false;
         }
         if (retries() == 0) {
@@ -174,8 +174,7 @@ public final class ProducerConfig {
                     .warn(
                             LOGGER,
                             "Idempotence will be disabled because " + MAX_IN_FLIGHT + " is set to " + maxInFlight()
-                                    + ", which is greater than 5. Please note that in v4.0.0 and onward, this "
-                                    + "will become an error.");
+                                    + ". Retries may now write duplicates. Set it to 5 or less to prevent that.");
             return false;
         }
         return true;

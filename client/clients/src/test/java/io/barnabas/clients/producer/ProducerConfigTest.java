@@ -97,8 +97,9 @@ class ProducerConfigTest {
                 RuntimeException.class,
                 () -> new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer()).close());
         Throwable reason = kafkas.getCause() == null ? kafkas : kafkas.getCause();
+        // The advice after the first sentence is ours.
         assertEquals(
-                reason.getMessage(),
+                reason.getMessage().replaceFirst("Otherwise .*", "To keep your acks, set enable.idempotence=false."),
                 assertThrows(ConfigException.class, () -> new ProducerConfig(settings(line)))
                         .getMessage());
     }

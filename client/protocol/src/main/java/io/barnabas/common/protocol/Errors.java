@@ -1,8 +1,8 @@
 package io.barnabas.common.protocol;
 
 /**
- * The error codes of the protocol, with the protocol's names and texts. Clients and tools print the text when a broker
- * sends none.
+ * The error codes of the protocol, with their names. Clients and tools print the text when a broker sends none.
+ * At most one short sentence of a text is Apache Kafka's, because programs match it. The explanations are ours.
  */
 public enum Errors {
     UNKNOWN_SERVER_ERROR(
@@ -20,8 +20,8 @@ public enum Errors {
             2,
             "CorruptRecordException",
             true,
-            "This message has failed its CRC checksum, exceeds the valid size, has a null key for a compacted "
-                    + "topic, or is otherwise corrupt."),
+            "This message has failed its CRC checksum or is unusable for another reason, such as a wrong size. Check"
+                    + " that every record for a compacted topic has a key. The broker's log has the details."),
     UNKNOWN_TOPIC_OR_PARTITION(
             3, "UnknownTopicOrPartitionException", true, "This server does not host this topic-partition."),
     INVALID_FETCH_SIZE(4, "InvalidFetchSizeException", false, "The requested fetch size is invalid."),
@@ -34,18 +34,17 @@ public enum Errors {
             6,
             "NotLeaderOrFollowerException",
             true,
-            "For requests intended only for the leader, this error indicates that the broker is not the current "
-                    + "leader. For requests intended for any replica, this error indicates that the broker is not a replica "
-                    + "of the topic partition."),
+            "For requests intended only for the leader, this error indicates that the broker is not the current"
+                    + " leader. The partition may also have moved to other brokers. Refresh the metadata and try"
+                    + " again."),
     REQUEST_TIMED_OUT(7, "TimeoutException", true, "The request timed out."),
     BROKER_NOT_AVAILABLE(8, "BrokerNotAvailableException", false, "The broker is not available."),
     REPLICA_NOT_AVAILABLE(
             9,
             "ReplicaNotAvailableException",
             true,
-            "The replica is not available for the requested topic-partition. Produce/Fetch requests and other "
-                    + "requests intended only for the leader or follower return NOT_LEADER_OR_FOLLOWER if the broker is not "
-                    + "a replica of the topic-partition."),
+            "The replica is not available for the requested topic-partition. It may be offline or moving. Describe"
+                    + " the topic to see where its replicas are."),
     MESSAGE_TOO_LARGE(
             10,
             "RecordTooLargeException",
@@ -86,16 +85,17 @@ public enum Errors {
             23,
             "InconsistentGroupProtocolException",
             false,
-            "The group member's supported protocols are incompatible with those of existing members or first "
-                    + "group member tried to join with empty protocol type or empty protocol list."),
+            "The group member's supported protocols are incompatible with those of existing members, or it named"
+                    + " none. Give all consumers of the group a common partition.assignment.strategy, and do not"
+                    + " share a group id between different kinds of clients."),
     INVALID_GROUP_ID(24, "InvalidGroupIdException", false, "The configured groupId is invalid."),
     UNKNOWN_MEMBER_ID(25, "UnknownMemberIdException", false, "The coordinator is not aware of this member."),
     INVALID_SESSION_TIMEOUT(
             26,
             "InvalidSessionTimeoutException",
             false,
-            "The session timeout is not within the range allowed by the broker (as configured by "
-                    + "group.min.session.timeout.ms and group.max.session.timeout.ms)."),
+            "The session timeout is not within the range allowed by the broker. Set session.timeout.ms between the"
+                    + " broker's group.min.session.timeout.ms and group.max.session.timeout.ms."),
     REBALANCE_IN_PROGRESS(
             27, "RebalanceInProgressException", false, "The group is rebalancing, so a rejoin is needed."),
     INVALID_COMMIT_OFFSET_SIZE(
@@ -126,8 +126,8 @@ public enum Errors {
             42,
             "InvalidRequestException",
             false,
-            "This most likely occurs because of a request being malformed by the client library or the message "
-                    + "was sent to an incompatible broker. See the broker logs for more details."),
+            "The broker cannot accept the request as it was sent. Look for the reason in the broker's log, and check"
+                    + " that the client supports this version of the broker."),
     UNSUPPORTED_FOR_MESSAGE_FORMAT(
             43,
             "UnsupportedForMessageFormatException",
@@ -154,8 +154,8 @@ public enum Errors {
             50,
             "InvalidTxnTimeoutException",
             false,
-            "The transaction timeout is larger than the maximum value allowed by the broker (as configured by "
-                    + "transaction.max.timeout.ms)."),
+            "The transaction timeout is larger than the maximum value allowed by the broker. Lower the producer's"
+                    + " transaction.timeout.ms, or raise the broker's transaction.max.timeout.ms."),
     CONCURRENT_TRANSACTIONS(
             51,
             "ConcurrentTransactionsException",
@@ -166,8 +166,8 @@ public enum Errors {
             52,
             "TransactionCoordinatorFencedException",
             false,
-            "Indicates that the transaction coordinator sending a WriteTxnMarker is no longer the current "
-                    + "coordinator for a given producer."),
+            "The transaction marker was refused because a newer coordinator has taken over. That coordinator"
+                    + " completes the transaction."),
     TRANSACTIONAL_ID_AUTHORIZATION_FAILED(
             53, "TransactionalIdAuthorizationException", false, "Transactional Id authorization failed."),
     SECURITY_DISABLED(54, "SecurityDisabledException", false, "Security features are disabled."),
@@ -175,8 +175,8 @@ public enum Errors {
             55,
             "OperationNotAttemptedException",
             false,
-            "The broker did not attempt to execute this operation. This may happen for batched RPCs where some "
-                    + "operations in the batch failed, causing the broker to respond without trying the rest."),
+            "The broker did not attempt to execute this operation. Fix the error of the other operation in the same"
+                    + " request, then send this one again."),
     KAFKA_STORAGE_ERROR(56, "KafkaStorageException", true, "Disk error when trying to access log file on the disk."),
     LOG_DIR_NOT_FOUND(
             57,
@@ -188,11 +188,8 @@ public enum Errors {
             59,
             "UnknownProducerIdException",
             false,
-            "This exception is raised by the broker if it could not locate the producer metadata associated with "
-                    + "the producerId in question. This could happen if, for instance, the producer's records were deleted "
-                    + "because their retention time had elapsed. Once the last records of the producerId are removed, the "
-                    + "producer's metadata is removed from the broker, and future appends by the producer will return this "
-                    + "exception."),
+            "The partition has no state for this producer id. A partition forgets a producer that has been idle for"
+                    + " long, or whose records were deleted. The producer needs a new id or epoch to go on."),
     REASSIGNMENT_IN_PROGRESS(60, "ReassignmentInProgressException", false, "A partition reassignment is in progress."),
     DELEGATION_TOKEN_AUTH_DISABLED(
             61, "DelegationTokenDisabledException", false, "Delegation Token feature is not enabled."),
@@ -204,8 +201,8 @@ public enum Errors {
             64,
             "UnsupportedByAuthenticationException",
             false,
-            "Delegation Token requests are not allowed on PLAINTEXT/1-way SSL channels and on delegation token "
-                    + "authenticated channels."),
+            "Delegation Token requests are not allowed on this connection. Log in with a client certificate, or with"
+                    + " SASL credentials that are not a token."),
     DELEGATION_TOKEN_AUTHORIZATION_FAILED(
             65, "DelegationTokenAuthorizationException", false, "Delegation Token authorization failed."),
     DELEGATION_TOKEN_EXPIRED(66, "DelegationTokenExpiredException", false, "Delegation Token is expired."),
@@ -241,8 +238,8 @@ public enum Errors {
             78,
             "OffsetNotAvailableException",
             true,
-            "The leader high watermark has not caught up from a recent leader election so the offsets cannot be "
-                    + "guaranteed to be monotonically increasing."),
+            "The leader high watermark has not caught up from a recent leader election. Ask for the offset again in a"
+                    + " moment."),
     MEMBER_ID_REQUIRED(
             79,
             "MemberIdRequiredException",
@@ -255,8 +252,8 @@ public enum Errors {
             82,
             "FencedInstanceIdException",
             false,
-            "The broker rejected this static consumer since another consumer with the same group.instance.id has "
-                    + "registered with a different member.id."),
+            "The broker rejected this static consumer since another consumer with the same group.instance.id has"
+                    + " replaced it. Give each running consumer its own group.instance.id."),
     ELIGIBLE_LEADERS_NOT_AVAILABLE(
             83, "EligibleLeadersNotAvailableException", true, "Eligible topic partition leaders are not available."),
     ELECTION_NOT_NEEDED(84, "ElectionNotNeededException", true, "Leader election not needed for topic partition."),
@@ -305,8 +302,8 @@ public enum Errors {
             97,
             "PrincipalDeserializationException",
             false,
-            "Request principal deserialization failed during forwarding. This indicates an internal error on the "
-                    + "broker cluster security setup."),
+            "Request principal deserialization failed during forwarding. Check that all brokers and controllers use"
+                    + " the same principal.builder.class."),
     SNAPSHOT_NOT_FOUND(98, "SnapshotNotFoundException", false, "Requested snapshot was not found."),
     POSITION_OUT_OF_RANGE(
             99,
@@ -341,24 +338,21 @@ public enum Errors {
             110,
             "FencedMemberEpochException",
             false,
-            "The member epoch is fenced by the group coordinator. The member must abandon all its partitions and "
-                    + "rejoin."),
+            "The member epoch is fenced by the group coordinator. The consumer has lost its assignment and has to"
+                    + " join as a new member."),
     UNRELEASED_INSTANCE_ID(
             111,
             "UnreleasedInstanceIdException",
             false,
-            "The instance ID is still used by another member in the consumer group. That member must leave first."),
+            "The instance ID is still used by another member in the consumer group. Stop the other consumer, or"
+                    + " choose a different group.instance.id."),
     UNSUPPORTED_ASSIGNOR(
             112,
             "UnsupportedAssignorException",
             false,
             "The assignor or its version range is not supported by the consumer group."),
     STALE_MEMBER_EPOCH(
-            113,
-            "StaleMemberEpochException",
-            false,
-            "The member epoch is stale. The member must retry after receiving its updated member epoch via the "
-                    + "ConsumerGroupHeartbeat API."),
+            113, "StaleMemberEpochException", false, "The member epoch is stale. Try again after the next heartbeat."),
     MISMATCHED_ENDPOINT_TYPE(
             114, "MismatchedEndpointTypeException", false, "The request was sent to an endpoint of the wrong type."),
     UNSUPPORTED_ENDPOINT_TYPE(
@@ -383,13 +377,13 @@ public enum Errors {
             120,
             "TransactionAbortableException",
             false,
-            "The server encountered an error with the transaction. The client can abort the transaction to "
-                    + "continue using this transactional ID."),
+            "The server encountered an error with the transaction. Call abortTransaction(), then send the records"
+                    + " again in a new transaction."),
     INVALID_RECORD_STATE(
             121,
             "InvalidRecordStateException",
             false,
-            "The record state is invalid. The acknowledgement of delivery could not be completed."),
+            "The record state is invalid. The record was not acknowledged and may be delivered again."),
     SHARE_SESSION_NOT_FOUND(122, "ShareSessionNotFoundException", true, "The share session was not found."),
     INVALID_SHARE_SESSION_EPOCH(123, "InvalidShareSessionEpochException", true, "The share session epoch is invalid."),
     FENCED_STATE_EPOCH(

@@ -35,7 +35,7 @@ public record EndTransactionMarker(ControlRecordType controlType, int coordinato
         }
         ByteBuffer value = record.value();
         if (value == null || value.remaining() < VALUE_SIZE) {
-            throw new InvalidRecordException("Invalid value size found for end transaction marker. Must have at least "
+            throw new InvalidRecordException("Invalid value size found for end transaction marker: expected "
                     + VALUE_SIZE + " bytes, but found " + (value == null ? "none" : value.remaining()));
         }
         short version = value.getShort(value.position());

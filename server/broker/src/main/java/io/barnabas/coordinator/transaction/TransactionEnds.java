@@ -92,8 +92,8 @@ final class TransactionEnds {
         return writes.write(next, onCommitted, error -> {
             if (error != Errors.NONE) {
                 log.info(
-                        "Aborting sending of transaction markers and returning {} error to client for {}'s EndTransaction"
-                                + " request of {}, since appending {} to transaction log with coordinator epoch {} failed",
+                        "Returning {} for the EndTransaction request of {} ({}) and sending no markers: could not"
+                                + " append {} to the transaction log in coordinator epoch {}",
                         error,
                         next.transactionalId(),
                         next.state() == TransactionState.PREPARE_COMMIT ? "COMMIT" : "ABORT",

@@ -182,13 +182,13 @@ final class ListenerParser {
         interBrokerProtocol(interBrokerName);
         if (!advertisedNames.contains(interBrokerName)) {
             throw new ConfigException("inter.broker.listener.name must be a listener name defined in"
-                    + " advertised.listeners. The valid options based on currently configured listeners are "
+                    + " advertised.listeners. Choose one of "
                     + String.join(",", advertisedNames));
         }
         if (!names.containsAll(advertisedNames)) {
             throw new ConfigException("advertised.listeners listener names must be equal to or a subset of the ones"
                     + " defined in listeners. Found " + String.join(",", advertisedNames)
-                    + ". The valid options based on the current configuration are " + String.join(",", names));
+                    + ", but listeners has only " + String.join(",", names));
         }
         for (Listener listener : advertised) {
             if (listener.host().equals("0.0.0.0")) {

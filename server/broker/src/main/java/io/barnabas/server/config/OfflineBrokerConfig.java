@@ -37,9 +37,8 @@ public final class OfflineBrokerConfig {
         if (!settings.containsKey(SECRET)) {
             throw new IllegalArgumentException("requirement failed: " + SECRET + " must be specified to update Set("
                     + String.join(", ", secrets)
-                    + "). Other password encoder configs like cipher algorithm and iterations"
-                    + " may also be specified to override the default encoding parameters. Password encoder configs will"
-                    + " not be persisted in ZooKeeper.");
+                    + "). Add the broker's secret to --add-config, with its other password.encoder settings if it"
+                    + " has any. They only encrypt the values and are not stored.");
         }
         PasswordEncoder encoder =
                 new PasswordEncoder(new Password(settings.get(SECRET)), name -> value(name, settings.get(name)));

@@ -128,8 +128,8 @@ public final class TopicConfigs {
                             + " Zookeeper's mode.");
         }
         if ((Boolean) values.get("remote.storage.enable")) {
-            throw new ConfigException("Tiered Storage functionality is disabled in the broker. Topic cannot be"
-                    + " configured with remote log storage.");
+            throw new ConfigException("Tiered Storage functionality is disabled in the broker."
+                    + " Remove remote.storage.enable or set it to false.");
         }
     }
 }

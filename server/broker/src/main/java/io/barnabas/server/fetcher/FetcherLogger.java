@@ -168,8 +168,8 @@ final class FetcherLogger {
         switch (error) {
             case FENCED_LEADER_EPOCH ->
                 LOG.info(
-                        "{}Partition {} has an older epoch ({}) than the current leader. Will await the new LeaderAndIsr"
-                                + " state before resuming fetching.",
+                        "{}Partition {} has an older epoch ({}) than the current leader. Fetching pauses until the"
+                                + " controller sends the new epoch.",
                         ident,
                         tp,
                         partition.leaderEpoch());
@@ -195,8 +195,8 @@ final class FetcherLogger {
     private void topicUnknown(FollowedPartition partition, Errors error) {
         if (partition.failures == FAILURES_THAT_ARE_NOT_TRANSIENT) {
             LOG.warn(
-                    "{}Received {} from the leader for partition {}. This error may be returned transiently when the"
-                            + " partition is being created or deleted, but it is not expected to persist.",
+                    "{}Received {} from the leader for partition {}. The fetcher keeps trying. Unless the topic was"
+                            + " just created or deleted, check the leader's log.",
                     ident,
                     error,
                     partition.topicPartition());

@@ -101,7 +101,7 @@ final class BrokerLoggers {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Cannot set the log level of " + op.name() + " to " + op.value()
-                            + " as it is not a supported log level. Valid log levels are "
+                            + " as it is not a supported log level. Choose one of "
                             + String.join(", ", LEVELS));
         }
     }

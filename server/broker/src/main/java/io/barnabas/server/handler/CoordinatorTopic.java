@@ -94,8 +94,8 @@ public final class CoordinatorTopic {
             logOnce("Number of alive brokers '" + alive + "' does not meet the required replication factor '"
                     + replicationFactor + "' for the " + kind.words() + " (configured via '"
                     + kind.replicationFactorKey() + "'), so " + kind.served()
-                    + " can be served. This error can be ignored if the cluster is starting up"
-                    + " and not all brokers are up yet; on a cluster of fewer brokers, lower it.");
+                    + " can be served. Start more brokers, or lower that setting."
+                    + " This is normal while the cluster starts.");
             return CompletableFuture.completedFuture(null);
         }
         return creation.create(List.of(kind.topic()), RequestQuota.UNLIMITED)

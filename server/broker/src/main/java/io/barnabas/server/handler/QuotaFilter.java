@@ -48,8 +48,8 @@ final class QuotaFilter {
             throw invalid("Duplicate " + typeInMessage + " filter component entity type");
         }
         if (has(QuotaEntity.IP) && conditions.size() > 1) {
-            throw invalid("Invalid entity filter component combination, IP filter component should not be used with"
-                    + " user or clientId filter component.");
+            throw invalid("Invalid entity filter component combination. Ask for the quotas of IP addresses and those of"
+                    + " users or clients in separate requests.");
         }
     }
 

@@ -169,8 +169,8 @@ final class IsrManager {
             case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
                 partition.inSyncSet().onRefused(proposal);
                 LOG.info(
-                        "{}Failed to alter partition to {} since the controller rejected the request with {}. Partition"
-                                + " state has been reset to the latest committed state {}.",
+                        "{}Failed to alter partition to {} since the controller rejected the request with {}. The"
+                                + " leader goes on with {}.",
                         prefix(partition),
                         proposal,
                         error,

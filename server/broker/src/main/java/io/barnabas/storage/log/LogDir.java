@@ -114,7 +114,7 @@ public final class LogDir implements AutoCloseable {
         if (lock == null) {
             lockChannel.close();
             throw new InUseException("Failed to acquire lock on file .lock in " + path
-                    + ". A Kafka instance in another process or thread is using this directory. "
+                    + ". Another broker has this directory open. "
                     + "Stop that broker first, or set log.dirs to another directory.");
         }
     }

@@ -112,8 +112,8 @@ final class LogLoader {
                 Math.max(checkpoint.logStartOffset(), segments.first().baseOffset());
         if (logEndOffset < logStartOffset) {
             LOG.warn(
-                    "{} Deleting all segments because logEndOffset ({}) is smaller than logStartOffset {}. "
-                            + "This could happen if segment files were deleted from the file system.",
+                    "{} Deleting all segments because logEndOffset ({}) is smaller than logStartOffset {}. Check"
+                            + " whether another program removes files from the log directory.",
                     ident,
                     logEndOffset,
                     logStartOffset);

@@ -99,12 +99,12 @@ final class RecordChecks {
             refuse(
                     cursor.index(),
                     "Timestamp " + timestamp + " of message with offset " + cursor.offsetDelta()
-                            + " is out of range. The timestamp should be within [" + earliest + ", " + latest + "]");
+                            + " is out of range. The topic accepts [" + earliest + ", " + latest + "]");
         } else {
             refuse(
                     cursor.index(),
                     "Invalid timestamp type in message " + cursor.index()
-                            + ". Producer should not set timestamp type to LogAppendTime.");
+                            + ". Only the broker may set LogAppendTime. Send the records with CreateTime.");
         }
     }
 

@@ -55,7 +55,7 @@ class ConfigChangesTest {
                 "+min.compaction.lag.ms=10;+max.compaction.lag.ms=5|INVALID_CONFIG|conflict topic config setting"
                         + " min.compaction.lag.ms (10) > max.compaction.lag.ms (5)",
                 "+remote.storage.enable=true|INVALID_CONFIG|P:Tiered Storage functionality is disabled in the broker."
-                        + " Topic cannot be configured with remote log storage.",
+                        + " Remove remote.storage.enable or set it to false.",
                 "+preallocate=yes|INVALID_CONFIG|P:Invalid value yes for configuration preallocate: Expected"
                         + " value to be either true or false",
                 "+min.cleanable.dirty.ratio=1.5|INVALID_CONFIG|P:Invalid value 1.5 for configuration"

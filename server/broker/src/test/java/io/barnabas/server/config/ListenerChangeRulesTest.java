@@ -45,10 +45,10 @@ class ListenerChangeRulesTest {
             delimiter = '|',
             value = {
                 "listeners=EXTRA://:2|inter.broker.listener.name must be a listener name defined in"
-                        + " advertised.listeners. The valid options based on currently configured listeners are EXTRA",
+                        + " advertised.listeners. Choose one of EXTRA",
                 "listeners=PLAINTEXT://:1;advertised.listeners=PLAINTEXT://a:1,EXTRA://a:2|advertised.listeners listener"
-                        + " names must be equal to or a subset of the ones defined in listeners. Found PLAINTEXT,EXTRA."
-                        + " The valid options based on the current configuration are PLAINTEXT",
+                        + " names must be equal to or a subset of the ones defined in listeners. Found PLAINTEXT,EXTRA,"
+                        + " but listeners has only PLAINTEXT",
                 "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,EXTRA:SASL_PLAINTEXT|Security protocol cannot be"
                         + " updated for existing listener ListenerName(EXTRA)",
                 "listeners=PLAINTEXT://:1,EXTRA://:3;listener.name.extra.sasl.enabled.mechanisms=PLAIN|Configs cannot be"

@@ -87,7 +87,7 @@ class BrokerLoggersTest {
             delimiter = '|',
             value = {
                 "1 | SET      | test.parent.child | LOUD  | INVALID_CONFIG  | Cannot set the log level of"
-                        + " test.parent.child to LOUD as it is not a supported log level. Valid log levels are DEBUG, ERROR,"
+                        + " test.parent.child to LOUD as it is not a supported log level. Choose one of DEBUG, ERROR,"
                         + " FATAL, INFO, TRACE, WARN",
                 "1 | SET      | no.such.logger    | DEBUG | INVALID_CONFIG  | Logger no.such.logger does not exist!",
                 "1 | SET      | test.parent.child |       | INVALID_REQUEST | Null value not supported for :"

@@ -212,8 +212,8 @@ class ClientQuotaHandlersTest {
                 "ip=* ip=<default>       | INVALID_REQUEST Duplicate ip filter component entity type",
                 "=*                      | INVALID_REQUEST Unexpected empty filter component entity type",
                 "topic=*                 | UNSUPPORTED_VERSION Custom entity type 'topic' not supported",
-                "user=* ip=*             | INVALID_REQUEST Invalid entity filter component combination, IP filter component"
-                        + " should not be used with user or clientId filter component.",
+                "user=* ip=*             | INVALID_REQUEST Invalid entity filter component combination. Ask for the quotas"
+                        + " of IP addresses and those of users or clients in separate requests.",
             })
     void shouldRefuseFiltersWithApachesMessage(String conditions, String failure) {
         assertEquals(failure, described(conditions, false));

@@ -2,11 +2,13 @@ package io.barnabas.tests.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares our tables of APIs and errors with Kafka's. */
 class TablesContractTest {
+    private static final int LINE_CHARS = 120;
+
+    /** The words that we keep where Kafka's first sentence is longer than a line. Empty if the whole text is ours. */
+    private static final Map<Errors, String> OPENINGS = Map.of(
+            Errors.CORRUPT_MESSAGE, "This message has failed its CRC checksum",
+            Errors.INCONSISTENT_GROUP_PROTOCOL, "The group member's supported protocols are incompatible",
+            Errors.INVALID_SESSION_TIMEOUT, "The session timeout is not within the range allowed by the broker",
+            Errors.INVALID_TRANSACTION_TIMEOUT, "The transaction timeout is larger than the maximum value allowed",
+            Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, "Delegation Token requests are not allowed",
+            Errors.OFFSET_NOT_AVAILABLE, "The leader high watermark has not caught up from a recent leader election",
+            Errors.FENCED_INSTANCE_ID, "The broker rejected this static consumer",
+            Errors.INVALID_REQUEST, "",
+            Errors.TRANSACTION_COORDINATOR_FENCED, "",
+            Errors.UNKNOWN_PRODUCER_ID, "");
+
     /** The commands and the broker print this version and commit id. */
     @Test
     void shouldNameTheReleaseThatTheyAreComparedWith() {
@@ -76,7 +93,6 @@ class TablesContractTest {
 
         // Then
         assertEquals(theirs.code(), error.code());
-        assertEquals(theirs.message(), error.message());
         assertEquals(error, Errors.forCode(error.code()));
         if (error == Errors.NONE) {
             assertNull(error.exceptionName());
@@ -84,6 +100,24 @@ class TablesContractTest {
             assertEquals(theirs.exceptionName(), error.exceptionName());
             assertEquals(theirs.exception() instanceof RetriableException, error.retriable());
             assertEquals(error, Errors.forException(new IllegalStateException(error.exception("why"))));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Errors.class)
+    void shouldKeepTheFirstSentenceOfEachErrorIfItIsShort(Errors error) {
+        // Given
+        String theirs =
+                org.apache.kafka.common.protocol.Errors.valueOf(error.name()).message();
+        String sentence = theirs.split("(?<=\\.) ")[0];
+        String kept = sentence.length() <= LINE_CHARS ? sentence : OPENINGS.get(error);
+
+        // Then
+        if (kept.equals(theirs)) {
+            assertEquals(theirs, error.message());
+        } else {
+            assertTrue(theirs.startsWith(kept), theirs);
+            assertTrue(error.message().startsWith(kept), error.message());
         }
     }
 

@@ -413,10 +413,9 @@ public final class Membership {
         if (heartbeats.pollExpired(client.nowMs())) {
             log.warn(
                     LOGGER,
-                    "consumer poll timeout has expired. This means the time between subsequent calls to poll() was "
-                            + "longer than the configured max.poll.interval.ms (" + settings.maxPollIntervalMs()
-                            + " ms). You can address this either by increasing max.poll.interval.ms or by reducing the "
-                            + "maximum size of batches returned in poll() with max.poll.records.");
+                    "consumer poll timeout has expired. The consumer leaves its group, because the application did not"
+                            + " call poll() for max.poll.interval.ms (" + settings.maxPollIntervalMs()
+                            + " ms). Raise that limit, or lower max.poll.records to have less work between two calls.");
             leave("consumer poll timeout has expired.");
         }
     }

@@ -63,8 +63,7 @@ final class OffsetCommitCall extends TransactionCall {
                 || member.groupInstanceId().isPresent();
         if (namesMember && version < FIRST_WITH_MEMBER) {
             throw new UnsupportedVersionException("Broker doesn't support group metadata commit API on version "
-                    + version + ", minimum supported request version is 3 which requires brokers to be on version 2.5"
-                    + " or above.");
+                    + version + ". Upgrade the brokers to 2.5 or later, or pass only the group id.");
         }
         Map<String, TxnOffsetCommitRequestTopic> byTopic = new LinkedHashMap<>();
         left.forEach((partition, offset) -> byTopic.computeIfAbsent(

@@ -52,8 +52,7 @@ public final class GroupLoadReporter implements LoadReporter<GroupCoordinatorSha
     public void onUnknownType(TopicPartition partition, short keyVersion, long offset) {
         LOG.warn(
                 "{}Unknown message key with version {} while loading offsets and group metadata from {} at offset {}."
-                        + " Ignoring it and all others of that version. It could be a left over from an aborted"
-                        + " upgrade.",
+                        + " Ignoring it and all others of that version. A newer broker may have written them.",
                 prefix,
                 keyVersion,
                 partition,

@@ -55,8 +55,8 @@ public final class TransactionLoadReporter<S extends CoordinatorShard> implement
     @Override
     public void onUnknownType(TopicPartition partition, short keyVersion, long offset) {
         LOG.warn(
-                "{}Unknown message key with version {} while loading transaction state from {} at offset {}. Ignoring it"
-                        + " and all others of that version. It could be a left over from an aborted upgrade.",
+                "{}Unknown message key with version {} while loading transaction state from {} at offset {}. Ignoring"
+                        + " it and all others of that version. A newer broker may have written them.",
                 prefix,
                 keyVersion,
                 partition,

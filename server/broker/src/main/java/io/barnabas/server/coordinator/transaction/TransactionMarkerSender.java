@@ -152,8 +152,8 @@ public final class TransactionMarkerSender {
         }
         if (!deleted.isEmpty()) {
             LOG.info(
-                    "{}Couldn't find leader endpoint for partitions {} while trying to send transaction markers for {},"
-                            + " these partitions are likely deleted already and hence can be skipped",
+                    "{}Couldn't find leader endpoint for partitions {}. They count as deleted and get no transaction"
+                            + " marker for {}",
                     prefix,
                     deleted,
                     marker.marker().transactionalId());
@@ -306,8 +306,8 @@ public final class TransactionMarkerSender {
 
     private void logGivenUp(OutgoingMarker sent, TopicPartition partition, Errors error) {
         LOG.info(
-                "{}Sending {}'s transaction marker for partition {} has permanently failed with error {} with the current"
-                        + " coordinator epoch {}; cancel sending any more transaction markers {} to the brokers",
+                "{}Sending {}'s transaction marker for partition {} has permanently failed with error {}. Coordinator"
+                        + " epoch {} gives up on {}",
                 prefix,
                 sent.marker().transactionalId(),
                 partition,

@@ -206,8 +206,8 @@ final class CleanerManager {
             }
         } else if (offset > log.logEndOffset()) {
             LOG.warn(
-                    "The last checkpoint dirty offset for partition {} is {}, which is larger than the log end offset {}. "
-                            + "Resetting to the log start offset {}.",
+                    "The last checkpoint dirty offset for partition {} is {}, which is larger than the log end offset"
+                            + " {}. Cleaning starts again at offset {}.",
                     tp,
                     offset,
                     log.logEndOffset(),

@@ -147,7 +147,7 @@ final class Cleaning {
     private void throwIfNoProgress(OffsetMap map, long from) {
         if (map.latestOffset() < from) {
             throw new IllegalStateException("The offset map has no room for a single key of " + name()
-                    + ". You can increase log.cleaner.dedupe.buffer.size or decrease log.cleaner.threads");
+                    + ". Give each cleaner thread more memory with log.cleaner.dedupe.buffer.size.");
         }
     }
 

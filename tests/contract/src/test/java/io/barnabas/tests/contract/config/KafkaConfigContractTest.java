@@ -238,7 +238,9 @@ class KafkaConfigContractTest {
                 () -> LogConfig.validate(Map.of(), ApacheConfigs.properties(overrides), defaults, false, true));
         Optional<String> ours = ApacheConfigs.refusal(() -> TopicConfigs.validate(KafkaConfig.of(settings), overrides));
 
-        assertEquals(theirs, ours);
+        // The advice after the first sentence is ours.
+        String advice = "Remove remote.storage.enable or set it to false.";
+        assertEquals(theirs.map(message -> message.replaceFirst("Topic cannot .*", advice)), ours);
     }
 
     @Test

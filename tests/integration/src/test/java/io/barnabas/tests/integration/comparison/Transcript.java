@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.tests.integration.Unordered;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.record.BaseRecords;
  *   <li>The broker's port and the times from its clock become placeholders.
  *   <li>Lists are sorted, because Apache returns them in hash map order.
  *   <li>A null list of aborted transactions becomes an empty list.
+ *   <li>Apache's explanation of an error becomes ours, where we have our own.
  * </ul>
  */
 final class Transcript {
@@ -47,6 +49,9 @@ final class Transcript {
         text = RECORDS.matcher(text).replaceAll(found -> Matcher.quoteReplacement(RecordsText.of(records.next())));
         text = text.replace("port=" + port, "port=PORT");
         text = text.replace("abortedTransactions=null", "abortedTransactions=[]");
+        for (var error : org.apache.kafka.common.protocol.Errors.values()) {
+            text = text.replace(error.message(), Errors.forCode(error.code()).message());
+        }
         text = TIME.matcher(text).replaceAll(time -> time(Long.parseLong(time.group())));
         // Replace known ids before sorting. New ids then get their names in sorted order.
         return named(Unordered.of(ID.matcher(text).replaceAll(id -> names.getOrDefault(id.group(), id.group()))));
