@@ -56,6 +56,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the order of the build: OwnWordsIT reads the jars that this module gathers. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-tests-apache-kafka</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Package edges and cycles as rules over the compiled classes. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -69,4 +83,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>
