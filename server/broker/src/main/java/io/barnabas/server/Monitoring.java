@@ -63,7 +63,7 @@ final class Monitoring {
         boolean wantsHttp =
                 !broker.config().getString(BarnabasConfigs.HTTP_LISTENER).isEmpty();
         if (mayUseJmx && JmxReporter.isWanted()) {
-            jmx = new JmxReporter(metrics, broker.broker().replicaManager()::forEachPartition);
+            jmx = new JmxReporter(metrics, broker.broker().replicaManager()::forEachPartition, scheduler);
         }
         if (jmx != null || wantsHttp) {
             scheduler.execute(() -> {
@@ -85,20 +85,22 @@ final class Monitoring {
         requests.registerAll();
         sockets.metrics().register(metrics);
         QuotaMetrics quotas = new QuotaMetrics(metrics, broker.handlers().quotas());
-        refreshJmx();
+        if (jmx != null) {
+            // The values of partitions are not in the registry. The controller sends metadata after it has assigned
+            // them.
+            broker.metadataCache().addListener(jmx::requestRefresh);
+            jmx.start();
+        }
         Runnable tick = () -> {
             sockets.metrics().update();
             quotas.update();
             metrics.tick();
-            refreshJmx();
+            if (jmx != null) {
+                // Nothing announces the gauges of sources.
+                jmx.requestRefresh();
+            }
         };
         scheduler.scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
-    }
-
-    private void refreshJmx() {
-        if (jmx != null) {
-            jmx.refresh();
-        }
     }
 
     /** The broker hands its partitions to others. */

@@ -17,6 +17,15 @@ public final class Metrics {
     private final Map<MetricName, Metric> metrics = new ConcurrentHashMap<>();
     private final Queue<Metric> attributes = new ConcurrentLinkedQueue<>();
     private final Queue<Consumer<Consumer<NamedGauge>>> sources = new ConcurrentLinkedQueue<>();
+    private volatile Runnable changeListener = () -> {};
+
+    /**
+     * Sets the listener that is called after a value was added, replaced or removed. It runs on the thread that made the
+     * change, so it must not block. The gauges of {@link #source sources} come and go without a call.
+     */
+    public void setChangeListener(Runnable listener) {
+        changeListener = listener;
+    }
 
     /**
      * The counter of this name, created if it does not exist.
@@ -38,22 +47,28 @@ public final class Metrics {
     }
 
     private <T extends Metric> T getOrCreate(MetricName name, Class<T> kind, Function<MetricName, T> create) {
-        return kind.cast(metrics.computeIfAbsent(name, create));
+        Metric metric = metrics.get(name);
+        if (metric == null) {
+            metric = metrics.computeIfAbsent(name, create);
+            changeListener.run();
+        }
+        return kind.cast(metric);
     }
 
     /** Registers a value that is calculated when it is read, or replaces it. */
     public void gauge(MetricName name, Gauge gauge) {
-        metrics.put(name, gauge);
+        register(name, gauge);
     }
 
     /** Registers values that share an MBean, or replaces them. The name has no {@link MetricName#name}. */
     public void readings(MetricName name, Readings readings) {
-        metrics.put(name, readings);
+        register(name, readings);
     }
 
     /** Registers a counter, distribution or timer that its owner has created, or replaces it. */
     public void register(MetricName name, Metric metric) {
         metrics.put(name, metric);
+        changeListener.run();
     }
 
     /** Keeps the rates of a metric up to date that has no name of its own, because {@link Readings} show it. */
@@ -69,12 +84,16 @@ public final class Metrics {
 
     /** Removes one value. */
     public void remove(MetricName name) {
-        metrics.remove(name);
+        if (metrics.remove(name) != null) {
+            changeListener.run();
+        }
     }
 
     /** Removes what no longer exists, such as the values of a deleted topic. */
     public void removeIf(Predicate<MetricName> gone) {
-        metrics.keySet().removeIf(gone);
+        if (metrics.keySet().removeIf(gone)) {
+            changeListener.run();
+        }
     }
 
     /** The value of this name, or null. */

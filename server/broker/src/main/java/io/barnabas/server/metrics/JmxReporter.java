@@ -16,6 +16,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows all metrics as MBeans with Apache Kafka's names. It compares what is registered with what exists from time to time,
- * so that the broker's work does not have to tell it about new topics and partitions. One thread uses it.
+ * Shows all metrics as MBeans with Apache Kafka's names. After a change it compares what is registered with what exists.
+ * It does that on its executor, because the MBean server takes locks and new metrics are made on event loops.
  */
 public final class JmxReporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxReporter.class);
@@ -35,6 +38,8 @@ public final class JmxReporter {
 
     private final Metrics metrics;
     private final Consumer<Consumer<Partition>> partitions;
+    private final Executor executor;
+    private final AtomicBoolean refreshQueued = new AtomicBoolean();
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final Map<MetricName, Metric> shown = new HashMap<>();
     private final Map<TopicPartition, Partition> shownPartitions = new HashMap<>();
@@ -43,10 +48,12 @@ public final class JmxReporter {
     /**
      * @param metrics the values to show
      * @param partitions visits each partition of this broker
+     * @param executor runs one task at a time
      */
-    public JmxReporter(Metrics metrics, Consumer<Consumer<Partition>> partitions) {
+    public JmxReporter(Metrics metrics, Consumer<Consumer<Partition>> partitions, Executor executor) {
         this.metrics = metrics;
         this.partitions = partitions;
+        this.executor = executor;
     }
 
     /** Whether this process was started with something that reads MBeans: a port for JMX or an agent. */
@@ -75,8 +82,29 @@ public final class JmxReporter {
         }
     }
 
+    /** Shows the metrics, and follows their changes from now on. */
+    public void start() {
+        metrics.setChangeListener(this::requestRefresh);
+        requestRefresh();
+    }
+
+    /** Queues a refresh, unless one is queued already. Any thread may call it, and it does not block. */
+    public void requestRefresh() {
+        if (refreshQueued.compareAndSet(false, true)) {
+            try {
+                executor.execute(() -> {
+                    // Cleared first, so that a change during the refresh queues another one.
+                    refreshQueued.set(false);
+                    refresh();
+                });
+            } catch (RejectedExecutionException e) {
+                LOG.debug("The MBeans are not refreshed, because the broker is shutting down", e);
+            }
+        }
+    }
+
     /** Registers MBeans of new metrics and partitions, and removes those that no longer exist. */
-    public void refresh() {
+    void refresh() {
         Map<MetricName, Metric> existing = new HashMap<>();
         metrics.forEach(existing::put);
         shown.entrySet().removeIf(entry -> {
@@ -150,7 +178,7 @@ public final class JmxReporter {
         }
     }
 
-    /** Removes all MBeans. */
+    /** Removes all MBeans. The executor must have stopped. */
     public void close() {
         shown.keySet().forEach(this::unregister);
         shown.clear();

@@ -1,15 +1,21 @@
 package io.barnabas.server.metrics;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.RejectedExecutionException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -21,7 +27,8 @@ class JmxReporterTest {
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final Metrics metrics = new Metrics();
-    private final JmxReporter reporter = new JmxReporter(metrics, partitions -> {});
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final JmxReporter reporter = new JmxReporter(metrics, partitions -> {}, tasks::add);
 
     private record Lag(int partition) implements NamedGauge {
         @Override
@@ -63,6 +70,51 @@ class JmxReporterTest {
         metrics.remove(size);
         reporter.refresh();
         assertEquals(Set.of(), values());
+    }
+
+    @Test
+    void shouldShowAndRemoveTheMeterOfATopicWithoutAPeriodicRefresh() throws JMException {
+        // Given
+        MetricName name = MetricName.of(DOMAIN, "Topics", "MessagesInPerSec").with("topic", "orders");
+        ObjectName bean = JmxReporter.objectName(name);
+        reporter.start();
+        tasks.remove().run();
+
+        // When / Then
+        metrics.meter(name, "messages");
+        assertFalse(server.isRegistered(bean), "the caller may be an event loop");
+        tasks.remove().run();
+        assertTrue(server.isRegistered(bean));
+        metrics.meter(name, "messages");
+        assertEquals(0, tasks.size(), "a look-up is not a change");
+        metrics.removeIf(name::equals);
+        tasks.remove().run();
+        assertFalse(server.isRegistered(bean));
+    }
+
+    @Test
+    void shouldQueueOneRefreshForManyChanges() throws JMException {
+        // Given
+        reporter.start();
+        tasks.remove().run();
+
+        // When
+        metrics.gauge(MetricName.of(DOMAIN, "Queue", "Size"), () -> 1);
+        metrics.gauge(MetricName.of(DOMAIN, "Queue", "Limit"), () -> 2);
+
+        // Then
+        assertEquals(1, tasks.size());
+        tasks.remove().run();
+        assertEquals(Set.of("kafka.test:type=Queue,name=Size=1", "kafka.test:type=Queue,name=Limit=2"), values());
+    }
+
+    @Test
+    void shouldNotFailTheCallerAfterTheExecutorHasStopped() {
+        JmxReporter stopped = new JmxReporter(metrics, partitions -> {}, task -> {
+            throw new RejectedExecutionException();
+        });
+
+        assertDoesNotThrow(stopped::requestRefresh);
     }
 
     @Test
