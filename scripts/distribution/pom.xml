@@ -161,6 +161,19 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>write-commit-id</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/write-commit-id.sh</executable>
+              <arguments>
+                <argument>${project.build.directory}/libs</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Which classes each role loads, seen by running it once: what cds-archive.sh makes its archives of. -->
             <id>list-classes</id>
             <phase>package</phase>

@@ -35,6 +35,7 @@
       <outputDirectory>libs</outputDirectory>
       <includes>
         <include>**/*.jar</include>
+        <include>commit-id</include>
         <include>cds/*.classlist</include>
       </includes>
     </fileSet>

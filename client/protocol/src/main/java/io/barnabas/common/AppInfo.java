@@ -1,5 +1,12 @@
 package io.barnabas.common;
 
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+
 /** The version of Barnabas and the version of Apache Kafka that it is compatible with. */
 public final class AppInfo {
     /** The Apache Kafka release whose behaviour Barnabas matches. {@code --version} prints it, because scripts expect that. */
@@ -14,5 +21,23 @@ public final class AppInfo {
     public static String barnabasVersion() {
         String version = AppInfo.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
+    }
+
+    /**
+     * The commit that this installation was built from, as 16 hex digits. It is {@code unknown} after a build without git,
+     * and outside of an installation's {@code libs} folder.
+     */
+    public static String barnabasCommit() {
+        CodeSource source = AppInfo.class.getProtectionDomain().getCodeSource();
+        URL jar = source == null ? null : source.getLocation();
+        if (jar == null || !jar.getProtocol().equals("file")) {
+            return "unknown";
+        }
+        try {
+            return Files.readString(Path.of(jar.toURI()).resolveSibling("commit-id"))
+                    .strip();
+        } catch (IOException | URISyntaxException | IllegalArgumentException e) {
+            return "unknown";
+        }
     }
 }

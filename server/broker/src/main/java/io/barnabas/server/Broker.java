@@ -17,6 +17,7 @@ import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.controller.AlterPartitionManager;
 import io.barnabas.server.controller.ControlledShutdown;
+import io.barnabas.server.controller.ControllerChangeLogger;
 import io.barnabas.server.controller.ControllerChannelManager;
 import io.barnabas.server.controller.ControllerFinder;
 import io.barnabas.server.controller.LinkToController;
@@ -108,6 +109,7 @@ public final class Broker {
         dynamicConfig.addReconfigurable(BrokerReconfigurables.fetchers(fetchers));
         dynamicConfig.addReconfigurable(BrokerReconfigurables.verification());
         metadataCache.addListener(fetchers::onMetadataChange);
+        logControllerChanges();
         InterBrokerProtocol protocol =
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
         this.controllerFinder =
@@ -142,6 +144,12 @@ public final class Broker {
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
         this.handlers =
                 new RequestHandlers(services(clusterId).handlers(), ports.authorizer(), ports.observer(), limits);
+    }
+
+    private void logControllerChanges() {
+        ControllerChangeLogger logger =
+                new ControllerChangeLogger(brokerId, config.listeners().controllerListenerName());
+        metadataCache.addListener(() -> logger.onMetadataChange(metadataCache.image()));
     }
 
     private CoordinatorVerifier transactionVerifier(InterBrokerProtocol protocol) {

@@ -59,10 +59,11 @@ public final class BrokerMain {
         System.exit(1);
     }
 
-    /** Logs the version line that operators search for. */
+    /** Logs the version lines that operators search for. */
     static void logVersion(long startTimeMs) {
         Logger appInfo = LoggerFactory.getLogger("org.apache.kafka.common.utils.AppInfoParser");
         appInfo.info("Kafka version: {} (Barnabas {})", AppInfo.KAFKA_VERSION, AppInfo.barnabasVersion());
+        appInfo.info("Kafka commitId: {}", AppInfo.barnabasCommit());
         appInfo.info("Kafka startTimeMs: {}", startTimeMs);
     }
 }

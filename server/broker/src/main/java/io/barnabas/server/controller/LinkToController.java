@@ -190,14 +190,6 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     }
 
     private void recordTarget(Target wanted) {
-        if (target == null || target.brokerId() != wanted.brokerId()) {
-            LOG.info(
-                    "[zk-broker-{}-to-controller-alter-partition-channel-manager]: Recorded new ZK controller, from now on will use node {}",
-                    brokerId,
-                    wanted.endPoint() == null
-                            ? "this broker (id: " + brokerId + ")"
-                            : wanted.endPoint().address() + " (id: " + wanted.brokerId() + " rack: null)");
-        }
         if (wanted.endPoint() == null) {
             closeLink();
         }

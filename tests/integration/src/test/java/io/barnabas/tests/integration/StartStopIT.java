@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,13 +20,20 @@ class StartStopIT {
     Path work;
 
     @Test
-    void shouldStartQuietlyWithTheLinesPeopleGrepFor() {
+    void shouldStartQuietlyWithTheLinesPeopleGrepFor() throws IOException {
+        String commit = Files.readString(Installation.HOME.resolve("scripts/distribution/target/libs/commit-id"))
+                .strip();
+        assertTrue(commit.matches("[0-9a-f]{16}|unknown"), commit);
         try (LocalCluster cluster = LocalCluster.started(work)) {
+            String controller = "Recorded new ZK controller, from now on will use node 127.0.0.1:" + cluster.brokerPort
+                    + " (id: 0 rack: null) (kafka.server.NodeToControllerRequestThread)";
+            cluster.broker().awaitLine(controller, LIMIT);
             List<String> lines = cluster.broker().out();
             for (String expected : List.of(
                     "Awaiting socket connections on 127.0.0.1:" + cluster.brokerPort
                             + ". (kafka.network.DataPlaneAcceptor)",
                     "Kafka version: ",
+                    "Kafka commitId: " + commit + " (org.apache.kafka.common.utils.AppInfoParser)",
                     "[KafkaServer id=0] started (kafka.server.KafkaServer)",
                     "Cluster ID = ")) {
                 assertTrue(
