@@ -36,6 +36,12 @@
     <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
     <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
 
+    <!-- Phases of the steps that the profile "quickstart" leaves out. -->
+    <test-jar.phase>package</test-jar.phase>
+    <tarball.phase>package</tarball.phase>
+    <!-- The tools that scripts/distribution/list-classes.sh runs. -->
+    <class-lists.tools>all</class-lists.tools>
+
     <!-- The Apache Kafka release that is the contract: message specs at build time, peer in tests. -->
     <kafka.version>3.9.2</kafka.version>
 
@@ -521,6 +527,9 @@
       <id>checks</id>
       <activation>
         <jdk>17</jdk>
+        <property>
+          <name>!quickstart</name>
+        </property>
       </activation>
       <build>
         <pluginManagement>
@@ -559,6 +568,51 @@
                   </path>
                 </annotationProcessorPaths>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!--
+      The build of bin/quickstart.sh (-Dquickstart): no checks, tests or tarball. Steps get the phase "none", because Maven downloads
+      the plugins and dependencies of a step that is only skipped.
+    -->
+    <profile>
+      <id>quickstart</id>
+      <activation>
+        <property>
+          <name>quickstart</name>
+        </property>
+      </activation>
+      <properties>
+        <test-jar.phase>none</test-jar.phase>
+        <tarball.phase>none</tarball.phase>
+        <class-lists.tools>common</class-lists.tools>
+      </properties>
+      <build>
+        <!-- In the usual folder, a later build would take the unchecked classes as up to date. -->
+        <directory>${project.basedir}/target/quickstart</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-test</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

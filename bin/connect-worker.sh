@@ -26,7 +26,11 @@ fi
 defaults="listeners=http://127.0.0.1:8083"
 if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   libs=$base_dir/libs
-  [ -d "$libs" ] || libs=$base_dir/scripts/distribution/target/libs
+  if [ ! -d "$libs" ]; then
+    libs=$base_dir/scripts/distribution/target/libs
+    # The quickstart leaves our plugins out.
+    [ -d "$libs/plugins" ] || "$bin_dir/install-component.sh" connect > /dev/null || exit 1
+  fi
   plugins=
   for folder in "$libs/plugins" {"$base_dir","${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas"}/components/tables; do
     [ -d "$folder" ] && plugins+=${plugins:+,}$folder

@@ -3,6 +3,7 @@
 #
 # config/components/NAME.xml lists the jars. Maven copies them to components/NAME/libs, through the mirrors and proxies of the
 # user. If the installation cannot be written, they go to the same path below ~/.local/share/barnabas.
+# After bin/quickstart.sh, it first builds our own jars for Connect or SQL.
 set -u
 name=${1-}
 bin_dir=$(cd "$(dirname "$0")" && pwd)
@@ -16,10 +17,62 @@ die() { say "$name is not installed: $*"; exit 1; }
 # The jars of another release do not fit, so each folder keeps the pom that it was made from.
 has_jars() { [ -f "$1/pom.xml" ] && [ "$(< "$1/pom.xml")" = "$(< "$pom")" ]; }
 
+# take_lock FILE: holds the lock until the shell exits. Then it also deletes the unfinished folder $new and its log.
+# The lock is a symbolic link, which is created atomically with its target. So it always names the process that holds it.
+take_lock() {
+  local holder waits=false
+  lock=$1
+  until ln -s $$ "$lock" 2> /dev/null; do
+    holder=$(readlink "$lock") || { [ -w "${lock%/*}" ] || die "${lock%/*} cannot be written."; continue; }
+    if ! ps -p "$holder" > /dev/null; then
+      rm -f "$lock"
+    else
+      $waits || say "Waiting for process $holder, which installs a component"
+      waits=true
+      read -rt 0.2 <> <(:) || :
+    fi
+  done
+  trap 'rm -rf "$new" "$new.log" "$lock"' EXIT
+  trap 'say; die "the installation was interrupted."' INT TERM HUP
+}
+
+show_errors() {
+  sed -n 's/^\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5 >&2
+}
+
+has_own_jar() {
+  set -- "$1/barnabas-$name"-*.jar
+  [ -f "$1" ]
+}
+
+# build_own_jars FOLDER: builds client/NAME into that folder of libs/, if the quickstart left it out. The other jars in libs/
+# stay as they are, because servers run on them. All components share the lock, because they need the same modules.
+build_own_jars() {
+  local target=$base_dir/scripts/distribution/target
+  local folder=$target/libs/$1
+  # Only a built checkout can lack them. A packaged tree has libs/ at its top.
+  [[ ! -d $base_dir/libs && -d $target/libs ]] || return 0
+  has_own_jar "$folder" || (
+    command -v mvn > /dev/null || die "install Maven, which builds client/$name."
+    new=$target/.$name.$$
+    take_lock "$target/.build.lock"
+    has_own_jar "$folder" && exit
+    say "Building client/$name (once)"
+    (cd "$base_dir" && mvn -B -Dstyle.color=never package -Dquickstart -pl "client/$name" -am) < /dev/null > "$new.log" 2>&1 ||
+      { show_errors; die "Maven failed, for the reason above."; }
+    cp -R "$base_dir/client/$name/target/quickstart/plugin" "$new" && rm -rf "$folder" && mkdir -p "${folder%/*}" &&
+      mv "$new" "$folder" || die "$folder cannot be written."
+  )
+}
+
 if [ -z "$name" ] || [ ! -f "$pom" ]; then
   say "USAGE: $0 NAME, where NAME is a file in $base_dir/config/components"
   exit 1
 fi
+case $name in
+  connect) build_own_jars plugins/barnabas || exit 1 ;;
+  sql) build_own_jars sql || exit 1 ;;
+esac
 for root in "$base_dir" "$user_dir"; do
   libs=$root/components/$name/libs
   has_jars "$libs" && { echo "$libs"; exit 0; }
@@ -35,22 +88,8 @@ libs=$root/components/$name/libs
 mkdir -p "${libs%/*}" || die "$root cannot be written."
 
 # Everything is made beside the folder and renamed at the end. So an interruption leaves nothing that looks complete.
-# The lock is a symbolic link, which is created atomically with its target. So it always names the process that holds it.
-lock=$root/components/.$name.lock
 new=$root/components/.$name.$$
-waits=false
-until ln -s $$ "$lock" 2> /dev/null; do
-  holder=$(readlink "$lock") || { [ -w "$root/components" ] || die "$root/components cannot be written."; continue; }
-  if ! ps -p "$holder" > /dev/null; then
-    rm -f "$lock"
-  else
-    $waits || say "Waiting for process $holder, which installs $name"
-    waits=true
-    read -rt 0.2 <> <(:) || :
-  fi
-done
-trap 'rm -rf "$new" "$new.log" "$lock"' EXIT
-trap 'say; die "the installation was interrupted."' INT TERM HUP
+take_lock "$root/components/.$name.lock"
 has_jars "$libs" && { echo "$libs"; exit 0; }
 
 # show_progress: reads Maven's output, and counts the jars on one line of a terminal.
@@ -74,7 +113,7 @@ mkdir "$new" || die "$root/components cannot be written."
 MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
   -DincludeScope=runtime "-DoutputDirectory=$new" < /dev/null 2>&1 | show_progress > "$new.log"
 if [ "${PIPESTATUS[0]}" -ne 0 ]; then
-  sed -n 's/^\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5 >&2
+  show_errors
   die "Maven failed, for the reason above. Without network, unpack barnabas-$name.tar.gz in $base_dir;" \
     "'bin/barnabas package $name' makes that file on another machine."
 fi

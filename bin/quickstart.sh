@@ -63,9 +63,9 @@ wait_until() {
 }
 
 if [ ! -d libs ] && ! ls scripts/distribution/target/libs/cds/tool.classlist > /dev/null 2>&1; then
-  say "Building Barnabas (once; about two minutes the first time, while Maven fetches what it needs)"
+  say "Building Barnabas (once; about a minute, while Maven fetches what it needs)"
   command -v mvn > /dev/null || die "Maven is not installed (or not in PATH); it is needed once, to build. Java 17 and Maven 3.8 or newer are all it takes."
-  mvn -B -ntp package -DskipTests -pl scripts/distribution -am 2>&1 \
+  mvn -B -ntp package -Dquickstart -pl scripts/distribution -am 2>&1 \
     | sed -un 's/^\[INFO\] Building \(Barnabas[^ ].*\) .*\(\[[0-9/]*\]\)$/    \2 \1/p; s/^\[INFO\] Building \(Barnabas .*\) [0-9].*\(\[[0-9/]*\]\)$/    \2 \1/p; /^\[ERROR\]/p; /BUILD/p'
   [ "${PIPESTATUS[0]}" -eq 0 ] || die "the build failed; 'mvn -B package -DskipTests' shows all of it."
 fi
@@ -92,7 +92,7 @@ else
 fi
 
 say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
-if answers "$broker"; then
+if listens "$broker_host" "$broker_port" && answers "$broker"; then
   echo "    already running"
 elif listens "$broker_host" "$broker_port"; then
   die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
@@ -113,8 +113,10 @@ for n in 1 2 3 4 5; do echo "customer-$n:order $n of $run"; done \
       --property parse.key=true --property key.separator=: || die "the events could not be written."
 
 say "Reading '$topic' from its beginning"
+# With the number of events, the consumer ends at once. It waits for its time-out only if old events were deleted.
+written=$("$bin_dir/kafka-get-offsets.sh" --bootstrap-server "$broker" --topic "$topic" | awk -F: '{ sum += $3 } END { print sum + 0 }')
 events=$("$bin_dir/kafka-console-consumer.sh" --bootstrap-server "$broker" --topic "$topic" --from-beginning \
-  --property print.key=true --timeout-ms 3000 2> "$LOG_DIR/quickstart-consumer.err")
+  --property print.key=true --max-messages "$written" --timeout-ms 3000 2> "$LOG_DIR/quickstart-consumer.err")
 found=$(grep -c " of $run\$" <<< "$events")
 grep " of $run\$" <<< "$events" | sed 's/^/    /'
 [ "$found" -eq 5 ] || die "expected the 5 events just written, found $found; see $LOG_DIR/quickstart-consumer.err."

@@ -46,36 +46,6 @@
       <artifactId>slf4j-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- TestCertificates. -->
-    <dependency>
-      <groupId>io.barnabas</groupId>
-      <artifactId>barnabas-protocol</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- A real server for SearchServerIT. -->
-    <dependency>
-      <groupId>org.opensearch</groupId>
-      <artifactId>opensearch</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.opensearch.plugin</groupId>
-      <artifactId>transport-netty4-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- OpenSearch needs it with our version of Netty. Its own version has these classes in another jar. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-compression</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -133,4 +103,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- gather-libs would download these, too, when the plugin is built on first use. -->
+    <profile>
+      <id>test-libraries</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- TestCertificates. -->
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-protocol</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- A real server for SearchServerIT. -->
+        <dependency>
+          <groupId>org.opensearch</groupId>
+          <artifactId>opensearch</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.opensearch.plugin</groupId>
+          <artifactId>transport-netty4-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.logging.log4j</groupId>
+          <artifactId>log4j-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- OpenSearch needs it with our version of Netty. Its own version has these classes in another jar. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-compression</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

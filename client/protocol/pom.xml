@@ -82,6 +82,7 @@
         <executions>
           <execution>
             <!-- TestCertificates, for the tests of other modules. -->
+            <phase>${test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

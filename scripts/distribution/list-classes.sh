@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS
+# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS all|common
 #
 # It runs ZooKeeper, a broker, a producer and a consumer on loopback, in a temporary folder.
+# "common" runs only the tools of a first session, to save time. The others then start a little more slowly.
 # bin/cds-archive.sh makes start-up archives from LIBS/cds/{zookeeper,broker,registry,tool}.classlist, for any JDK.
 # This is also the first smoke test of a package: the build fails if a role cannot start.
 set -u
-libs=$1
+libs=$1 tools=$2
 base_dir=$(cd "$(dirname "$0")/../.." && pwd)
 bin=$base_dir/bin
 work=$(mktemp -d "${TMPDIR:-/tmp}/barnabas-classes.XXXXXX")
@@ -106,35 +107,37 @@ wait_for "$registry_port" $registry_pid "The schema registry"
 register || fail "the schema registry does not register a schema"
 run_tool kafka-consumer-groups.sh --list
 run_tool kafka-consumer-groups.sh --describe --group classes
-run_tool kafka-consumer-groups.sh --reset-offsets --group classes --all-topics --to-earliest --execute
-run_tool kafka-consumer-groups.sh --list --state
-run_tool kafka-consumer-groups.sh --delete --group classes
-run_tool kafka-get-offsets.sh --topic classes
-run_tool kafka-broker-api-versions.sh
-run_tool kafka-log-dirs.sh --describe --topic-list classes
-run_tool kafka-configs.sh --describe --entity-type topics --entity-name classes
-run kafka-cluster.sh cluster-id --bootstrap-server "127.0.0.1:$broker_port"
-run kafka-features.sh --bootstrap-server "127.0.0.1:$broker_port" describe
-run_tool kafka-doctor.sh --round-trip --zookeeper "127.0.0.1:$zookeeper_port"
-printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
-run_tool kafka-reassign-partitions.sh --list
-run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions
-run_tool kafka-delete-records.sh --offset-json-file "$work/offsets.json"
-run kafka-producer-perf-test.sh --topic classes --num-records 100 --record-size 10 --throughput -1 \
-  --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
-run kafka-producer-perf-test.sh --topic classes --num-records 10 --record-size 10 --throughput -1 \
-  --transaction-duration-ms 1000 --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
-run_tool kafka-transactions.sh list
-run_tool kafka-transactions.sh describe --transactional-id performance-producer-default-transactional-id
-run_tool kafka-transactions.sh describe-producers --topic classes --partition 0
-run_tool kafka-transactions.sh find-hanging --broker-id 0
-run_tool kafka-consumer-perf-test.sh --topic classes --messages 100
-run kafka-e2e-latency.sh "127.0.0.1:$broker_port" classes 10 all 10
-run_tool kafka-verifiable-producer.sh --topic classes --max-messages 10
-run_tool kafka-verifiable-consumer.sh --topic classes --group-id verifiable --max-messages 10
-for segment in "$work"/data/classes-0/*.log; do
-  run kafka-dump-log.sh --print-data-log --files "$segment"
-done
+if [ "$tools" = all ]; then
+  run_tool kafka-consumer-groups.sh --reset-offsets --group classes --all-topics --to-earliest --execute
+  run_tool kafka-consumer-groups.sh --list --state
+  run_tool kafka-consumer-groups.sh --delete --group classes
+  run_tool kafka-get-offsets.sh --topic classes
+  run_tool kafka-broker-api-versions.sh
+  run_tool kafka-log-dirs.sh --describe --topic-list classes
+  run_tool kafka-configs.sh --describe --entity-type topics --entity-name classes
+  run kafka-cluster.sh cluster-id --bootstrap-server "127.0.0.1:$broker_port"
+  run kafka-features.sh --bootstrap-server "127.0.0.1:$broker_port" describe
+  run_tool kafka-doctor.sh --round-trip --zookeeper "127.0.0.1:$zookeeper_port"
+  printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
+  run_tool kafka-reassign-partitions.sh --list
+  run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions
+  run_tool kafka-delete-records.sh --offset-json-file "$work/offsets.json"
+  run kafka-producer-perf-test.sh --topic classes --num-records 100 --record-size 10 --throughput -1 \
+    --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
+  run kafka-producer-perf-test.sh --topic classes --num-records 10 --record-size 10 --throughput -1 \
+    --transaction-duration-ms 1000 --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
+  run_tool kafka-transactions.sh list
+  run_tool kafka-transactions.sh describe --transactional-id performance-producer-default-transactional-id
+  run_tool kafka-transactions.sh describe-producers --topic classes --partition 0
+  run_tool kafka-transactions.sh find-hanging --broker-id 0
+  run_tool kafka-consumer-perf-test.sh --topic classes --messages 100
+  run kafka-e2e-latency.sh "127.0.0.1:$broker_port" classes 10 all 10
+  run_tool kafka-verifiable-producer.sh --topic classes --max-messages 10
+  run_tool kafka-verifiable-consumer.sh --topic classes --group-id verifiable --max-messages 10
+  for segment in "$work"/data/classes-0/*.log; do
+    run kafka-dump-log.sh --print-data-log --files "$segment"
+  done
+fi
 # Also runs a command that fails. Its error message loads the logging classes, which a successful command never needs.
 KAFKA_OPTS="-XX:DumpLoadedClassList=$work/tool-mistake.classlist" \
   timeout 30 "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1

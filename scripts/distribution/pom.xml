@@ -44,24 +44,11 @@
       <artifactId>barnabas-development</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Only the order of the build: their folders are copied. -->
-    <dependency>
-      <groupId>io.barnabas</groupId>
-      <artifactId>barnabas-connect</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.barnabas</groupId>
-      <artifactId>barnabas-sql</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>
+    <!-- Also with the profile "quickstart", because the scripts look here. Each build replaces the jars and the class lists. -->
+    <directory>${project.basedir}/target</directory>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -126,7 +113,7 @@
         <executions>
           <execution>
             <id>gather-connect-plugin</id>
-            <phase>package</phase>
+            <phase>${tarball.phase}</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
@@ -141,7 +128,7 @@
           </execution>
           <execution>
             <id>gather-sql-libs</id>
-            <phase>package</phase>
+            <phase>${tarball.phase}</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
@@ -184,12 +171,13 @@
               <executable>${project.basedir}/list-classes.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/libs</argument>
+                <argument>${class-lists.tools}</argument>
               </arguments>
             </configuration>
           </execution>
           <execution>
             <id>stage-scripts</id>
-            <phase>package</phase>
+            <phase>${tarball.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -209,7 +197,7 @@
           <execution>
             <!-- The list of all libraries with their licences. Maven skips this goal when it is offline. -->
             <id>sbom</id>
-            <phase>package</phase>
+            <phase>${tarball.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -229,7 +217,7 @@
         <executions>
           <execution>
             <id>tarball</id>
-            <phase>package</phase>
+            <phase>${tarball.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -247,4 +235,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- After the quickstart, bin/install-component.sh builds these on first use. -->
+    <profile>
+      <id>components</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Only the order of the build: their folders are copied. -->
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-connect</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-sql</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -102,6 +102,7 @@
         <executions>
           <execution>
             <!-- PermissionMatrix, for the comparison with Apache's broker. -->
+            <phase>${test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -77,11 +77,15 @@ class ComponentsIT {
     }
 
     private RunningProcess install() {
+        return install("demo");
+    }
+
+    private RunningProcess install(String name) {
         return RunningProcess.start(
                 "install-component.sh",
                 work,
                 Map.of("PATH", commands.toString(), "HOME", work.toString()),
-                List.of(work.resolve("bin/install-component.sh").toString(), "demo"));
+                List.of(work.resolve("bin/install-component.sh").toString(), name));
     }
 
     @Test
@@ -154,6 +158,60 @@ class ComponentsIT {
                             + "; 'bin/barnabas package demo' makes that file on a machine with Maven."),
                     failed.err());
         }
+    }
+
+    /** Makes the libs/ that the quickstart leaves, with Flink installed already. */
+    private Path makeQuickBuild() throws IOException {
+        Files.writeString(work.resolve("config/components/sql.xml"), "<project/>\n");
+        Files.writeString(
+                Files.createDirectories(components.resolve("sql/libs")).resolve("pom.xml"), "<project/>\n");
+        Path libs = Files.createDirectories(work.resolve("scripts/distribution/target/libs"));
+        Files.createFile(libs.resolve("broker.jar"));
+        return libs;
+    }
+
+    @Test
+    void shouldBuildOnceWhatTheQuickstartLeftOut() throws IOException {
+        // Given
+        Path libs = makeQuickBuild();
+        addMaven(
+                "echo '[INFO] Scanning'",
+                "until [ -e go ]; do sleep 0.1; done",
+                "mkdir -p client/sql/target/quickstart/plugin",
+                "touch client/sql/target/quickstart/plugin/barnabas-sql-1.jar");
+
+        // When
+        try (RunningProcess first = install("sql")) {
+            first.awaitLine("Building client/sql", LIMIT);
+            try (RunningProcess second = install("sql")) {
+                second.awaitLine("Waiting for process " + first.pid(), LIMIT);
+                Files.createFile(work.resolve("go"));
+
+                // Then
+                assertEquals(0, first.awaitExit(LIMIT), first::transcript);
+                assertEquals(0, second.awaitExit(LIMIT), second::transcript);
+                assertEquals(List.of(components.resolve("sql/libs").toString()), first.out());
+                assertEquals(List.of("Building client/sql (once)"), first.err());
+            }
+        }
+        assertEquals(1, Files.readAllLines(work.resolve("calls")).size());
+        assertEquals(List.of("barnabas-sql-1.jar"), names(libs.resolve("sql")));
+        assertEquals(List.of("broker.jar", "sql"), names(libs));
+        assertEquals(List.of("libs"), names(libs.getParent()));
+    }
+
+    @Test
+    void shouldLeaveNothingWhenTheBuildOnFirstUseFails() throws IOException {
+        Path libs = makeQuickBuild();
+        addMaven("echo '[ERROR] Could not transfer artifact'", "exit 1");
+
+        try (RunningProcess failed = install("sql")) {
+            assertEquals(1, failed.awaitExit(LIMIT));
+            assertEquals("Could not transfer artifact", failed.err().get(1), failed::transcript);
+            assertEquals(List.of(), failed.out());
+        }
+        assertEquals(List.of("broker.jar"), names(libs));
+        assertEquals(List.of("libs"), names(libs.getParent()));
     }
 
     private static List<String> names(Path folder) throws IOException {
