@@ -3,7 +3,7 @@
 #
 # config/components/NAME.xml lists the jars. Maven copies them to components/NAME/libs, through the mirrors and proxies of the
 # user. If the installation cannot be written, they go to the same path below ~/.local/share/barnabas.
-# After bin/quickstart.sh, it first builds our own jars for Connect or SQL.
+# After bin/quickstart.sh, it first builds our own jars for Connect or SQL. With BARNABAS_NO_INSTALL=1 it does neither.
 set -u
 name=${1-}
 bin_dir=$(cd "$(dirname "$0")" && pwd)
@@ -21,6 +21,7 @@ has_jars() { [ -f "$1/pom.xml" ] && [ "$(< "$1/pom.xml")" = "$(< "$pom")" ]; }
 # The lock is a symbolic link, which is created atomically with its target. So it always names the process that holds it.
 take_lock() {
   local holder waits=false
+  [ -z "${BARNABAS_NO_INSTALL-}" ] || die "BARNABAS_NO_INSTALL is set."
   lock=$1
   until ln -s $$ "$lock" 2> /dev/null; do
     holder=$(readlink "$lock") || { [ -w "${lock%/*}" ] || die "${lock%/*} cannot be written."; continue; }
