@@ -36,6 +36,7 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     /** Each client has its own event thread. This lock holds back the events of a new client until the old one's last is handled. */
     private final Object events = new Object();
 
+    private volatile Runnable disconnectListener = () -> {};
     private volatile Resumption session;
     private volatile ZooKeeper client;
     /** Counts the clients. */
@@ -63,6 +64,11 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
                 settings);
     }
 
+    /** Sets the listener that runs before Curator learns that the connection cannot be used any more. */
+    void setDisconnectListener(Runnable listener) {
+        disconnectListener = listener;
+    }
+
     private static Resumption none(int timeoutMs) {
         return new Resumption(0, new byte[PASSWORD_BYTES], timeoutMs);
     }
@@ -80,6 +86,9 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     }
 
     private void forward(WatchedEvent event, Watcher curator) {
+        if (event.getState() != KeeperState.SyncConnected && event.getState() != KeeperState.SaslAuthenticated) {
+            disconnectListener.run();
+        }
         if (event.getState() == KeeperState.Expired) {
             forgetIfRefused();
         }

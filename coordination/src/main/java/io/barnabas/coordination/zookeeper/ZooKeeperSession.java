@@ -95,6 +95,9 @@ final class ZooKeeperSession implements AutoCloseable {
     /** Watches of clients that gave up. They fire when the session is resumed, because changes were missed. */
     private final List<Runnable> orphanedWatches = new ArrayList<>();
 
+    /** Whether operations are started. It ends before Curator learns of a lost connection. */
+    private boolean sending;
+    /** The state that the listeners know. */
     private boolean connected;
     /** Counts connections, so that a failure of an earlier connection can be recognised. */
     private int connections;
@@ -112,6 +115,7 @@ final class ZooKeeperSession implements AutoCloseable {
         this.clients = clients;
         this.login = login;
         this.metrics = metrics;
+        clients.setDisconnectListener(this::stopSending);
         metrics.showState(() -> clients.state().toString());
         curator = CuratorFrameworkFactory.builder()
                 .connectString(servers)
@@ -164,46 +168,41 @@ final class ZooKeeperSession implements AutoCloseable {
     <T> CompletableFuture<T> send(
             String path, Delivery delivery, Operation operation, Function<CuratorEvent, T> reply) {
         Request<T> request = new Request<>(path, delivery, operation, reply, new CompletableFuture<>());
-        if (delivery == Delivery.IN_THIS_SESSION) {
-            // The lock keeps a new session from starting between the check and the operation.
-            synchronized (this) {
-                sendOrWait(request, -1);
-            }
-        } else {
-            sendOrWait(request, -1);
-        }
+        sendOrWait(request, -1);
         return request.answer();
     }
 
     /** @param lostConnection the connection on which the request has failed, or -1 */
-    private <T> void sendOrWait(Request<T> request, int lostConnection) {
-        int connection;
-        boolean usable;
-        synchronized (this) {
-            connection = connections;
-            // The client reports failed requests before the lost connection, so that one may still count as open.
-            usable = connected && connection > lostConnection;
-            if (!usable && !closed && request.delivery() != Delivery.IN_THIS_SESSION && waiting.size() < MAX_WAITING) {
-                waiting.add(request);
-                return;
-            }
-        }
-        if (!usable) {
-            request.fail(MetadataStoreException.Code.CONNECTION_LOSS, "no connection to ZooKeeper");
-            return;
-        }
-        long beginNs = System.nanoTime();
+    private void sendOrWait(Request<?> request, int lostConnection) {
         try {
+            if (!trySendOrWait(request, lostConnection)) {
+                request.fail(MetadataStoreException.Code.CONNECTION_LOSS, "no connection to ZooKeeper");
+            }
+        } catch (IllegalArgumentException e) {
+            request.fail(MetadataStoreException.Code.OTHER, "not a path (" + e.getMessage() + ")");
+        } catch (Exception e) {
+            request.fail(MetadataStoreException.Code.OTHER, e.toString());
+        }
+    }
+
+    /** The lock keeps Curator from changing its connection or session between the check and the operation. */
+    private synchronized boolean trySendOrWait(Request<?> request, int lostConnection) throws Exception {
+        int connection = connections;
+        // The client reports failed requests before the lost connection, so that one may still count as open.
+        if (sending && connection > lostConnection) {
+            long beginNs = System.nanoTime();
             request.operation().start(curator, (client, event) -> {
                 metrics.onReply(System.nanoTime() - beginNs);
                 onReply(request, connection, event);
             });
-        } catch (IllegalArgumentException e) {
-            request.fail(MetadataStoreException.Code.OTHER, "not a path (" + e.getMessage() + ")");
-        } catch (Exception e) {
-            // Curator has been closed since the check.
-            request.fail(MetadataStoreException.Code.CONNECTION_LOSS, e.toString());
+            return true;
         }
+        boolean mayWait = !closed && request.delivery() != Delivery.IN_THIS_SESSION && waiting.size() < MAX_WAITING;
+        return mayWait && waiting.add(request);
+    }
+
+    private synchronized void stopSending() {
+        sending = false;
     }
 
     private <T> void onReply(Request<T> request, int connection, CuratorEvent event) {
@@ -252,6 +251,7 @@ final class ZooKeeperSession implements AutoCloseable {
 
     /** As if the servers had ended the session. */
     synchronized void expire() {
+        sending = false;
         connected = false;
         clients.expire();
     }
@@ -261,6 +261,7 @@ final class ZooKeeperSession implements AutoCloseable {
         List<Request<?>> dropped;
         synchronized (this) {
             closed = true;
+            sending = false;
             connected = false;
             dropped = take(waiting);
         }
@@ -295,6 +296,7 @@ final class ZooKeeperSession implements AutoCloseable {
             refusedSinceNs = null;
             connections++;
             connected = !closed;
+            sending = connected;
             watches = take(orphanedWatches);
             requests = take(waiting);
         }
