@@ -16,12 +16,15 @@ _barnabas_candidates() {
     "$_barnabas_bin/${name%.sh}.sh" --complete-last-word "$@" < /dev/null 2> /dev/null
 }
 
+# COMP_WORDS does not fit, because bash also splits it at colons and equals signs. It replaces only the part after them.
 _barnabas_complete() {
-  local candidate
+  local candidate typed line=${COMP_LINE:0:$COMP_POINT}
+  read -ra typed <<< "$line"
+  case $line in *' ') typed+=('') ;; esac
   COMPREPLY=()
   while IFS= read -r candidate; do
-    COMPREPLY+=("$candidate")
-  done < <(_barnabas_candidates "${COMP_WORDS[@]:0:$((COMP_CWORD + 1))}")
+    COMPREPLY+=("${candidate##*=}")
+  done < <(_barnabas_candidates "${typed[@]}")
 }
 
 # shellcheck disable=SC2154,SC2046 # Zsh sets words and CURRENT. No candidate contains a space.
