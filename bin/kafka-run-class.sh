@@ -120,7 +120,7 @@ fi
 case $class in
   kafka.Kafka) role=broker ;;
   *QuorumPeerMain) role=zookeeper ;;
-  *SchemaRegistryMain | *DevelopmentServer) role=registry ;;
+  *SchemaRegistryMain | *DevelopmentCommand) role=registry ;;
   org.apache.kafka.connect.*) role=connect ;;
   *SqlMain) role=sql ;;
   *) role=tool ;;

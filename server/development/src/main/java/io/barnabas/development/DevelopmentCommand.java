@@ -1,20 +1,16 @@
 package io.barnabas.development;
 
 import io.barnabas.cli.BaseCommand;
-import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
-import io.barnabas.cli.UsageException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.server.StartupException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code kafka-dev.sh}: starts a {@link DevelopmentServer}, which runs on after the command has returned. */
 @Command(
@@ -29,61 +25,37 @@ import picocli.CommandLine.Option;
             "# Run beside another cluster, on any free ports",
             "kafka-dev.sh --port 0 --zookeeper-port 0 --registry-port 0"
         })
-final class DevelopmentCommand extends BaseCommand {
-    private static final int MAX_PORT = 65_535;
+public final class DevelopmentCommand extends BaseCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(DevelopmentCommand.class);
 
-    @Option(
-            names = "--data",
-            paramLabel = "FOLDER",
-            description = "Keep the data here. Default: a temporary folder that is deleted at the end.")
-    Path data;
-
-    @Option(
-            names = "--override",
-            paramLabel = "KEY=VALUE",
-            description = "A setting of the broker, as in server.properties. Repeatable.")
-    List<String> overrides = new ArrayList<>();
-
-    @Heading("Ports (0 picks a free one)")
-    @Option(names = "--port", paramLabel = "PORT", description = "The broker's port. Default: ${DEFAULT-VALUE}.")
-    int port = 9092;
-
-    @Option(
-            names = "--zookeeper-port",
-            paramLabel = "PORT",
-            description = "ZooKeeper's port. Default: ${DEFAULT-VALUE}.")
-    int zooKeeperPort = 2181;
-
-    @Option(
-            names = "--registry-port",
-            paramLabel = "PORT",
-            description = "The schema registry's port. Default: ${DEFAULT-VALUE}.")
-    int registryPort = 8081;
+    @Mixin
+    final Options options = new Options();
 
     DevelopmentCommand(PrintStream out, PrintStream err) {
         super(Syntax.STANDARD, out, err);
     }
 
+    /** Runs until a signal ends the process; exits 1 if it cannot start. */
+    public static void main(String[] args) {
+        try {
+            int exitCode = new DevelopmentCommand(System.out, System.err).run(args);
+            if (exitCode != SUCCESS) {
+                System.exit(exitCode);
+            }
+        } catch (Error e) {
+            // The threads of the parts that have started would keep the process alive.
+            LOG.error("Unexpected error", e);
+            System.exit(FAILURE);
+        }
+    }
+
     @Override
     public Integer call() throws IOException {
-        checkPort("--port", port);
-        checkPort("--zookeeper-port", zooKeeperPort);
-        checkPort("--registry-port", registryPort);
-        for (String override : overrides) {
-            if (override.indexOf('=') < 1) {
-                throw new UsageException("--override needs KEY=VALUE, not " + override);
-            }
-        }
-        DevelopmentServer server = new DevelopmentServer(this);
+        options.check();
+        DevelopmentServer server = new DevelopmentServer(options);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "shutdown"));
         out.println(server.start());
         return SUCCESS;
-    }
-
-    private static void checkPort(String option, int port) {
-        if (port < 0 || port > MAX_PORT) {
-            throw new UsageException(option + " needs a port, not " + port);
-        }
     }
 
     @Override
@@ -96,7 +68,7 @@ final class DevelopmentCommand extends BaseCommand {
                 || failure instanceof IllegalArgumentException) {
             err.println(failure.getMessage());
         } else {
-            LoggerFactory.getLogger(DevelopmentServer.class).error("Unexpected error", failure);
+            LOG.error("Unexpected error", failure);
         }
         return FAILURE;
     }

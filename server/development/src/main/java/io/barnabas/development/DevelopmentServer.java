@@ -19,29 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** ZooKeeper, a broker and the schema registry. They start in this order, and stop in the reverse order. */
-public final class DevelopmentServer implements AutoCloseable {
+final class DevelopmentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DevelopmentServer.class);
     private static final String LISTENER = "PLAINTEXT";
 
-    private final DevelopmentCommand options;
+    private final Options options;
     private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
 
-    DevelopmentServer(DevelopmentCommand options) {
+    DevelopmentServer(Options options) {
         this.options = options;
-    }
-
-    /** Runs until a signal ends the process; exits 1 if it cannot start. */
-    public static void main(String[] args) {
-        try {
-            int exitCode = new DevelopmentCommand(System.out, System.err).run(args);
-            if (exitCode != DevelopmentCommand.SUCCESS) {
-                System.exit(exitCode);
-            }
-        } catch (Error e) {
-            // The threads of the parts that have started would keep the process alive.
-            LOG.error("Unexpected error", e);
-            System.exit(DevelopmentCommand.FAILURE);
-        }
     }
 
     /**

@@ -40,7 +40,7 @@ class DevelopmentServerTest {
         // Given
         try (ServerSocket taken = new ServerSocket(0)) {
             String port = Integer.toString(taken.getLocalPort());
-            DevelopmentCommand options = parsed("--data", data.toString(), "--zookeeper-port", port);
+            Options options = parsed("--data", data.toString(), "--zookeeper-port", port);
 
             // When
             try (DevelopmentServer server = new DevelopmentServer(options)) {
@@ -61,10 +61,10 @@ class DevelopmentServerTest {
         assertEquals("--override needs KEY=VALUE, not a", mistake("--override", "a"));
     }
 
-    private static DevelopmentCommand parsed(String... args) {
+    private static Options parsed(String... args) {
         DevelopmentCommand command = new DevelopmentCommand(System.out, System.err);
         command.commandLine().parseArgs(args);
-        return command;
+        return command.options;
     }
 
     private static String mistake(String... args) {

@@ -71,8 +71,9 @@ class LayersTest {
                 .and()
                 .resideOutsideOfPackage("io.barnabas.tools.container") // a step of the container's launcher
                 .should()
-                .dependOnClassesThat()
-                .areAssignableTo("io.barnabas.cli.BaseCommand")
+                .beAssignableTo("io.barnabas.cli.BaseCommand")
+                .andShould()
+                .beAnnotatedWith("picocli.CommandLine$Command")
                 .check(product);
     }
 
