@@ -101,7 +101,8 @@ public final class Transcripts {
             assertTrue(printed.contains("\nUsage: " + expected.tool()), printed + errors);
             assertEquals("", errors);
         } else if (errors.contains("\nExample: ")) {
-            assertEquals("", printed);
+            // Where the exit code does not tell of the mistake, scripts read Apache's line on standard output.
+            assertEquals(exit == 0 && expected.out().contains("Error: ") ? expected.out() : "", printed);
             checkUsageError(expected, errors.lines().toList());
         } else {
             assertNull(expected.ours(), errors);

@@ -41,6 +41,7 @@ import picocli.CommandLine.Mixin;
                     + " --reset-offsets --group billing --topic orders --to-earliest --execute"
         })
 public final class ConsumerGroupCommand extends Tool {
+    private static final String FAILED = "\nError: Executing consumer group command failed due to ";
     private static final long DEFAULT_TIMEOUT_MS = 5000;
     private static final int NAME_WIDTH = 30;
     private static final int PARTITION_WIDTH = 10;
@@ -82,7 +83,12 @@ public final class ConsumerGroupCommand extends Tool {
     protected int exitCodeAfter(UsageException mistake) {
         boolean aboutValue = mistake.getMessage().matches("(Cannot parse argument|Found multiple arguments) .*");
         boolean checkedEarly = options.describe && mistake.getMessage().contains("option state");
-        return aboutValue && !checkedEarly ? SUCCESS : FAILURE;
+        if (!aboutValue || checkedEarly) {
+            return FAILURE;
+        }
+        // With the exit code 0, scripts notice the failure only by this line.
+        out.println(FAILED + mistake.getMessage());
+        return SUCCESS;
     }
 
     @Override
@@ -90,7 +96,7 @@ public final class ConsumerGroupCommand extends Tool {
         if (!(thrown instanceof GroupCommandException failure)) {
             return super.failed(thrown);
         }
-        out.println("\nError: Executing consumer group command failed due to " + failure.getMessage());
+        out.println(FAILED + failure.getMessage());
         out.flush();
         err.println(failure.firstLine());
         if (failure.hint() != null) {
