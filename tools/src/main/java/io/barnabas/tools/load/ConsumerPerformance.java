@@ -24,10 +24,12 @@ import picocli.CommandLine.Mixin;
         name = "kafka-consumer-perf-test.sh",
         description = "Measures how fast one consumer reads a topic.",
         footer = {
-            "# Read up to a million records, and stop when none has come for 5 seconds",
-            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --messages 1000000 --timeout 5000",
+            "# Write 10000 records of 1 KiB to try it on",
+            "kafka-producer-perf-test.sh --topic samples --num-records 10000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=localhost:9092",
+            "# Read them",
+            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic samples --messages 10000",
             "# The same with fetches of 4 MiB, and with the totals as metrics",
-            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic orders --messages 1000000 --timeout 5000 --fetch-size 4194304 --print-metrics"
+            "kafka-consumer-perf-test.sh --bootstrap-server localhost:9092 --topic samples --messages 10000 --fetch-size 4194304 --print-metrics"
         })
 public final class ConsumerPerformance extends Tool {
     private static final Duration POLL = Duration.ofMillis(100);

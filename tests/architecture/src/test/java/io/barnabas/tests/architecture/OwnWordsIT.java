@@ -36,6 +36,8 @@ class OwnWordsIT {
     /** Parts of single lines that stay whole, although they are longer or have two sentences. */
     private static final List<String> MATCHED_LINES = List.of(
             "could not be established. Node may not be available.", // Alerts look for this log line.
+            "offset. Value will be set to ", // Lines in the result of an offset reset.
+            "Falling back to latest known offset.",
             "[partitionId]:[brokerId],[partitionId]:[brokerId]", // The format of a setting.
             "%d records sent, %f records/sec"); // Scripts parse the result of the load test.
 

@@ -30,7 +30,12 @@ class OptionNamesIT {
             Help.SQL);
 
     /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */
-    private static final Map<String, List<String>> ADDED = Map.of();
+    private static final Map<String, List<String>> ADDED = Map.of(
+            "kafka-acls.sh", List.of("--explain="),
+            "kafka-e2e-latency.sh", List.of("--help"));
+
+    /** Apache ignores the optional argument of this option. Ours is a flag, and a word after it is ignored too. */
+    private static final String ONE_TIME = "--one-time";
 
     /** The left column of an option table of JOpt, argparse4j or Picocli. JOpt marks a required option with a star. */
     private static final Pattern OPTION = Pattern.compile("(?:\\* | {0,6})(--?[a-zA-Z].*?)(?: {2,}.*)?");
@@ -56,6 +61,9 @@ class OptionNamesIT {
     private static void compare(List<String> apache, Help ours) {
         Set<String> expected = options(apache);
         expected.add("-h");
+        if (expected.remove(ONE_TIME + "=")) {
+            expected.add(ONE_TIME);
+        }
         for (String added : ADDED.getOrDefault(ours.command(), List.of())) {
             assertTrue(expected.add(added), "Apache has " + added + " too");
         }
@@ -72,10 +80,13 @@ class OptionNamesIT {
     /** Returns the names in an option table. An equals sign follows those that take an argument. */
     private static Set<String> options(List<String> help) {
         Set<String> names = new TreeSet<>();
-        for (String line : help) {
-            Matcher option = OPTION.matcher(line);
+        for (int i = 0; i < help.size(); i++) {
+            Matcher option = OPTION.matcher(help.get(i));
             if (option.matches()) {
-                String argument = NAME.matcher(option.group(1)).replaceAll("").isBlank() ? "" : "=";
+                // JOpt moves the argument of a long name to the next line.
+                boolean wrapped = i + 1 < help.size() && help.get(i + 1).startsWith("  <");
+                String argument =
+                        !wrapped && NAME.matcher(option.group(1)).replaceAll("").isBlank() ? "" : "=";
                 NAME.matcher(option.group(1)).results().forEach(name -> names.add(name.group(1) + argument));
             }
         }

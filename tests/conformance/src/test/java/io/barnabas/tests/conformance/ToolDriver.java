@@ -61,7 +61,8 @@ final class ToolDriver {
             Map.entry("kafka-streams-application-reset", "org.apache.kafka.tools.StreamsResetter"));
 
     /** Tools that print their last output in a JVM shutdown hook, or whose help ends with System.exit. */
-    private static final Set<String> OWN_JVM = Set.of("kafka-verifiable-producer", "kafka-cluster", "kafka-features");
+    private static final Set<String> OWN_JVM =
+            Set.of("kafka-verifiable-producer", "kafka-verifiable-consumer", "kafka-cluster", "kafka-features");
 
     /** A stream whose target can change. All tools share it as System.out, because they keep the stream that they first see. */
     private static final class Switch extends OutputStream {

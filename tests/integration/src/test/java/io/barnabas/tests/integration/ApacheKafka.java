@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration;
 
+import io.barnabas.common.protocol.Errors;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,5 +65,14 @@ public final class ApacheKafka {
         RunningProcess broker = java("broker", work, prefix, RELEASE, "kafka.Kafka", arguments.toArray(String[]::new));
         broker.awaitLine("started (kafka.server.KafkaServer)", LocalCluster.START_LIMIT);
         return broker;
+    }
+
+    /** Replaces Apache's default text of each error by ours, which explains the longer ones in our own words. */
+    public static String withOurExplanations(String answer) {
+        for (var error : org.apache.kafka.common.protocol.Errors.values()) {
+            answer =
+                    answer.replace(error.message(), Errors.forCode(error.code()).message());
+        }
+        return answer;
     }
 }

@@ -92,7 +92,8 @@ final class GroupConversation {
             String name = names.computeIfAbsent(matcher.group(), id -> "id" + names.size());
             matcher.appendReplacement(out, name);
         }
-        return matcher.appendTail(out).toString().replace("port=" + port, "port=PORT");
+        return ApacheKafka.withOurExplanations(
+                matcher.appendTail(out).toString().replace("port=" + port, "port=PORT"));
     }
 
     private void findCoordinator(int version) {

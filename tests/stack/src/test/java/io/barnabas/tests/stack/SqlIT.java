@@ -1,9 +1,12 @@
 package io.barnabas.tests.stack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.tests.integration.ExampleShell;
+import io.barnabas.tests.integration.Help;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,15 +33,46 @@ class SqlIT {
     @TempDir
     Path work;
 
-    @Test
-    void shouldCountTheRecordsOfWindowsThatAreStillOpen() {
-        // Given: Flink, and a topic that has data in one of its partitions only
+    @BeforeEach
+    void installFlink() {
         RunningProcess installed = RunningProcess.start(
                 "install-component.sh",
                 work,
                 Map.of(),
                 List.of(Installation.HOME.resolve("bin/install-component.sh").toString(), "sql"));
         assumeTrue(installed.awaitExit(Duration.ofMinutes(5)) == 0, "Flink cannot be installed");
+    }
+
+    @Test
+    void shouldRunTheExamplesOfItsHelp() {
+        try (LocalStack stack = new LocalStack(work)) {
+            // Given
+            RunningProcess started = stack.run("start", "schema-registry");
+            assertTrue(started.out().contains("schema-registry is [UP]"), () -> started.transcript() + stack.logs());
+            Installation.runWithInput(
+                    work,
+                    "one\ntwo\n",
+                    "kafka-console-producer.sh",
+                    "--bootstrap-server",
+                    stack.bootstrap(),
+                    "--topic",
+                    "orders");
+            String options = " --bootstrap-server " + stack.bootstrap() + " --schema-registry " + stack.registry();
+            ExampleShell shell = new ExampleShell(work, Map.of(Help.SQL, "BARNABAS_NO_CDS=true " + Help.SQL + options));
+
+            for (String example : Help.of(work, Help.SQL).get(0).examples()) {
+                // When
+                RunningProcess query = shell.succeed(example);
+
+                // Then
+                assertFalse(query.out().isEmpty(), query::transcript);
+            }
+        }
+    }
+
+    @Test
+    void shouldCountTheRecordsOfWindowsThatAreStillOpen() {
+        // Given: a topic that has data in one of its partitions only
         try (LocalStack stack = new LocalStack(work)) {
             RunningProcess started = stack.run("start", "kafka");
             assertTrue(started.out().contains("kafka is [UP]"), () -> started.transcript() + stack.logs());

@@ -1,6 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
-import io.barnabas.common.protocol.Errors;
+import io.barnabas.tests.integration.ApacheKafka;
 import io.barnabas.tests.integration.Unordered;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -49,9 +49,7 @@ final class Transcript {
         text = RECORDS.matcher(text).replaceAll(found -> Matcher.quoteReplacement(RecordsText.of(records.next())));
         text = text.replace("port=" + port, "port=PORT");
         text = text.replace("abortedTransactions=null", "abortedTransactions=[]");
-        for (var error : org.apache.kafka.common.protocol.Errors.values()) {
-            text = text.replace(error.message(), Errors.forCode(error.code()).message());
-        }
+        text = ApacheKafka.withOurExplanations(text);
         text = TIME.matcher(text).replaceAll(time -> time(Long.parseLong(time.group())));
         // Replace known ids before sorting. New ids then get their names in sorted order.
         return named(Unordered.of(ID.matcher(text).replaceAll(id -> names.getOrDefault(id.group(), id.group()))));
