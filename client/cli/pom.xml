@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>barnabas-cli</artifactId>
-  <name>Barnabas :: Command line</name>
+  <name>Barnabas :: Client :: Command Line</name>
   <description>The base of all commands. It is a module of its own, because kafka-sql.sh runs on Flink's class path.</description>
 
   <dependencies>
