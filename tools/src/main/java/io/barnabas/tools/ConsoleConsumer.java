@@ -37,9 +37,9 @@ import picocli.CommandLine.Mixin;
             "# Print the oldest record. Without --max-messages, print all and wait for more",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning"
                     + " --max-messages 1",
-            "# Print the first three records of one partition, with their keys",
+            "# Print the first record of one partition, with its key",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 0"
-                    + " --offset earliest --property print.key=true --max-messages 3",
+                    + " --offset earliest --property print.key=true --max-messages 1",
             "# Print an Avro record as JSON",
             "kafka-avro-console-consumer.sh --bootstrap-server localhost:9092 --topic users"
                     + " --from-beginning --max-messages 1"

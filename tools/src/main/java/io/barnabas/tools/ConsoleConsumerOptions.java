@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Choices;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
@@ -88,6 +89,7 @@ final class ConsoleConsumerOptions {
 
     @Option(
             names = "--isolation-level",
+            completionCandidates = IsolationLevels.class,
             paramLabel = "LEVEL",
             description = "read_committed hides open and aborted transactions. Default: read_uncommitted.")
     String isolationLevel;
@@ -128,7 +130,7 @@ final class ConsoleConsumerOptions {
             paramLabel = "CLASS",
             preprocessor = AvroScriptName.class,
             description = {
-                "Your own classes cannot be loaded. Default: text.",
+                "Print records in another form than as text. Your own classes cannot be loaded.",
                 "io.confluent.kafka.formatter.AvroMessageFormatter prints records with a schema as JSON;"
                         + " kafka-avro-console-consumer.sh sets it.",
                 "The package org.apache.kafka.tools.consumer has OffsetsMessageFormatter,"
@@ -145,7 +147,7 @@ final class ConsoleConsumerOptions {
     @Option(names = "--enable-systest-events", description = "Print shutdown_complete at the end, for test frameworks.")
     boolean systestEvents;
 
-    @Heading("Deprecated")
+    @Heading("For old scripts")
     @Option(names = "--whitelist", paramLabel = "REGEX", description = "The old name of --include, which overrides it.")
     String whitelist;
 
@@ -265,5 +267,11 @@ final class ConsoleConsumerOptions {
             settings.put("value.deserializer", valueDeserializer);
         }
         return settings;
+    }
+
+    static final class IsolationLevels extends Choices {
+        IsolationLevels() {
+            super("read_committed", "read_uncommitted");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Choices;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
@@ -114,6 +115,7 @@ final class ConsoleProducerOptions {
     @Heading("Batches (these override the producer settings)")
     @Option(
             names = "--compression-codec",
+            completionCandidates = Codecs.class,
             paramLabel = "CODEC",
             arity = "0..1",
             fallbackValue = "gzip",
@@ -141,11 +143,11 @@ final class ConsoleProducerOptions {
             description = "The send buffer of a TCP connection. Default: 102400.")
     Integer sendBufferBytes;
 
-    @Heading("Other names")
+    @Heading("For old scripts")
     @Option(
             names = "--max-partition-memory-bytes",
             paramLabel = "BYTES",
-            description = "The same as --batch-size, and it overrides that.")
+            description = "Another name of --batch-size. It wins if both are given.")
     Integer partitionBytes;
 
     /** Lists {@code --broker-list} in the help, as Apache's producer does. {@link Bootstrap} hides it. */
@@ -222,5 +224,11 @@ final class ConsoleProducerOptions {
     /** @param option null if it is not on the command line */
     private static void merge(Map<String, String> settings, String key, Object option, String otherwise) {
         settings.put(key, option == null ? settings.getOrDefault(key, otherwise) : option.toString());
+    }
+
+    static final class Codecs extends Choices {
+        Codecs() {
+            super("none", "gzip", "snappy", "lz4", "zstd");
+        }
     }
 }

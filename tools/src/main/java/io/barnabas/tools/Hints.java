@@ -6,8 +6,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Suggests how to fix a failure. The hint is one line more than Apache's commands print. It goes to standard error, so
@@ -50,13 +48,10 @@ public final class Hints {
      * @param servers a text that contains it as {@code host:port}
      */
     public static String ofUnknownHost(String servers) {
-        Matcher server = Pattern.compile("([\\w.-]+)(:\\d+)").matcher(servers);
-        while (server.find()) {
-            if (Spelling.nearest(server.group(1), List.of("localhost")) != null) {
-                return "did you mean localhost" + server.group(2) + "?";
-            }
-        }
-        return "check the spelling of the host in --bootstrap-server; 'getent hosts NAME' must print an address.";
+        String meant = Spelling.localhost(servers);
+        return meant != null
+                ? meant
+                : "check the spelling of the host in --bootstrap-server; 'getent hosts NAME' must print an address.";
     }
 
     /** Returns the advice for a broker's error, or null if there is none. */

@@ -23,6 +23,8 @@ final class SecurityHints {
             case GROUP_AUTHORIZATION_FAILED -> ALLOW + "--operation OPERATION --group GROUP.";
             case TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> ALLOW + "--operation OPERATION --transactional-id ID.";
             case CLUSTER_AUTHORIZATION_FAILED -> ALLOW + "--operation OPERATION --cluster.";
+            case SECURITY_DISABLED ->
+                "ACLs need authorizer.class.name=kafka.security.authorizer.AclAuthorizer in server.properties.";
             default -> null;
         };
     }

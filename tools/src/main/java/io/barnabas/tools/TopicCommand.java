@@ -41,12 +41,12 @@ import picocli.CommandLine.Mixin;
         name = "kafka-topics.sh",
         description = "Creates, lists, describes, grows and deletes topics.",
         footer = {
-            "# Create a topic with three partitions",
-            "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic payments --partitions 3",
+            "# List the topics",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --list",
             "# Show the leader and the in-sync replicas of each partition",
-            "kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic payments",
-            "# Grow the topic to six partitions",
-            "kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic payments --partitions 6"
+            "kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders",
+            "# Create a topic with three partitions",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic payments --partitions 3"
         })
 public final class TopicCommand extends Tool {
     private static final String LOGGER = "org.apache.kafka.tools.TopicCommand";

@@ -42,7 +42,7 @@ final class TopicCommandOptions {
             names = "--topic",
             paramLabel = "NAME",
             description =
-                    "A name for --create, otherwise a regular expression. Default for --list and --describe: all.")
+                    "A name for --create, otherwise a regular expression. Required, but --list and --describe default to all.")
     String topic;
 
     @Option(names = "--topic-id", paramLabel = "ID", description = "Describe the topic that has this id.")
@@ -65,7 +65,7 @@ final class TopicCommandOptions {
             names = "--replication-factor",
             paramLabel = "N",
             description =
-                    "Replicas of each partition of a new topic. Default: the broker's default.replication.factor.")
+                    "With --create: the replicas of each partition. Default: the broker's default.replication.factor.")
     Integer replicationFactor;
 
     @Option(

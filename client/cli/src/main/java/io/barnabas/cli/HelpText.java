@@ -19,8 +19,10 @@ final class HelpText {
     private static final int WIDTH = 100;
     private static final int OPTION_WIDTH = 34;
 
-    /** A letter that stands for a dot during the layout. */
-    private static final char DOT = '\u00FE';
+    /** Picocli wraps lines after these marks. During the layout, the letters stand for them. */
+    private static final String MARKS = ".:,";
+
+    private static final String LETTERS = "\u00FE\u00F0\u00F8";
 
     private HelpText() {}
 
@@ -43,10 +45,10 @@ final class HelpText {
                 .forEach((heading, options) -> section(text, heading, help.optionListExcludingGroups(options)));
         // Examples are not wrapped, so that they can be pasted.
         section(text, "Examples", String.join("\n", usage.footer()).indent(2));
-        return text.toString().replace(DOT, '.');
+        return translate(text.toString(), LETTERS, MARKS);
     }
 
-    /** Keeps names such as {@code linger.ms} on one line. Picocli would wrap a description after their dots. */
+    /** Keeps names such as {@code linger.ms} on one line. */
     private static final class WholeNames extends Help {
         WholeNames(CommandSpec command) {
             super(command, Help.defaultColorScheme(Ansi.OFF));
@@ -59,11 +61,18 @@ final class HelpText {
                 Ansi.Text[][] rows = standard.render(option, labels, colors);
                 for (Ansi.Text[] row : rows) {
                     String description = row[row.length - 1].plainString();
-                    row[row.length - 1] = Ansi.OFF.text(description.replaceAll("\\.(?=\\S)", String.valueOf(DOT)));
+                    row[row.length - 1] = Ansi.OFF.text(translate(description, MARKS, LETTERS));
                 }
                 return rows;
             };
         }
+    }
+
+    private static String translate(String text, String from, String to) {
+        for (int i = 0; i < from.length(); i++) {
+            text = text.replace(from.charAt(i), to.charAt(i));
+        }
+        return text;
     }
 
     private static void section(StringBuilder text, String heading, String body) {

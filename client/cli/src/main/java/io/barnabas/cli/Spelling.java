@@ -1,6 +1,9 @@
 package io.barnabas.cli;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds the word that the user probably meant, for "did you mean". */
 public final class Spelling {
@@ -23,6 +26,17 @@ public final class Spelling {
             }
         }
         return nearest;
+    }
+
+    /** Returns "did you mean localhost:PORT?" if the text has a {@code host:port} with a similar host, and otherwise null. */
+    public static String localhost(String text) {
+        Matcher server = Pattern.compile("([\\w.-]+)(:\\d+)").matcher(text);
+        while (server.find()) {
+            if (nearest(server.group(1), List.of("localhost")) != null) {
+                return "did you mean localhost" + server.group(2) + "?";
+            }
+        }
+        return null;
     }
 
     /** The number of insertions, deletions, changes and adjacent swaps between two words (Damerau-Levenshtein distance). */

@@ -1,6 +1,7 @@
 package io.barnabas.sql;
 
 import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Spelling;
 import io.barnabas.cli.Syntax;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -73,6 +74,7 @@ public final class SqlMain extends BaseCommand {
     @Override
     protected int failed(Exception failure) {
         SqlErrors.print(failure, err);
+        hint(options.bootstrapServer == null ? null : Spelling.localhost(options.bootstrapServer));
         return FAILURE;
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The broker's command line: a file, and any number of {@code --override property=value}. It is parsed by hand because
- * the usage text must be identical to Apache's, and a library would cost start-up time in every broker.
+ * a library would cost start-up time in every broker.
  *
  * @param propertiesFile server.properties; null when there is only a message
  * @param overrides {@code property=value}, in order
@@ -17,11 +17,8 @@ import java.util.Optional;
  */
 record BrokerCommandLine(Path propertiesFile, List<String> overrides, Optional<Message> message) {
     private static final List<String> OPTIONS = List.of(
-            "Option               Description                                         ",
-            "------               -----------                                         ",
-            "--override <String>  Optional property that should override values set in",
-            "                       server.properties file                            ",
-            "--version            Print version information and exit.                 ");
+            "  --override KEY=VALUE  Use this value instead of the file's. Repeatable.",
+            "  --version             Print the release of Apache Kafka that this broker is compatible with.");
     private static final String USAGE =
             "USAGE: java [options] kafka.Kafka server.properties [--override property=value]*";
 

@@ -1,5 +1,6 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.cli.Choices;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
@@ -48,6 +49,7 @@ final class ConfigCommandOptions {
     @Heading("Which entity")
     @Option(
             names = "--entity-type",
+            completionCandidates = EntityTypes.class,
             paramLabel = "TYPE",
             description =
                     "topics, brokers, broker-loggers, users, clients or ips. Give both users and clients for the quota of one user's client. client-metrics is refused: it needs KRaft.")
@@ -314,5 +316,11 @@ final class ConfigCommandOptions {
 
     private static String join(List<String> words) {
         return String.join(",", words);
+    }
+
+    static final class EntityTypes extends Choices {
+        EntityTypes() {
+            super(TOPICS, BROKERS, BROKER_LOGGERS, USERS, CLIENTS, IPS);
+        }
     }
 }

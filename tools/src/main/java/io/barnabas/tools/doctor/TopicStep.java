@@ -1,9 +1,11 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.cli.Spelling;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
@@ -33,7 +35,7 @@ final class TopicStep implements Step {
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
             MetadataResponseData answer = connection.ask(ApiKeys.METADATA, request, new MetadataResponseData());
-            return judge(Errors.forCode(answer.topics().get(0).errorCode()), server);
+            return judge(Errors.forCode(answer.topics().get(0).errorCode()), server, examination);
         } catch (IOException | SchemaException | ApiException e) {
             return Finding.fail(
                     server + " did not answer a question about the topic: " + e.getMessage(),
@@ -41,7 +43,7 @@ final class TopicStep implements Step {
         }
     }
 
-    private Finding judge(Errors error, Server server) {
+    private Finding judge(Errors error, Server server, Examination examination) {
         return switch (error) {
             case TOPIC_AUTHORIZATION_FAILED ->
                 Finding.fail(
@@ -49,8 +51,16 @@ final class TopicStep implements Step {
                         "An administrator can allow it: kafka-acls.sh --bootstrap-server " + server
                                 + " --add --allow-principal User:NAME --operation Describe --topic " + topic
                                 + ". Reading and writing need the operations Read and Write.");
-            case UNKNOWN_TOPIC_OR_PARTITION ->
-                Finding.fail("there is no topic " + topic, "Check its spelling: kafka-topics.sh --list.");
+            case UNKNOWN_TOPIC_OR_PARTITION -> {
+                String meant = Spelling.nearest(
+                        topic,
+                        examination.metadata().topics().stream()
+                                .map(MetadataResponseTopic::name)
+                                .toList());
+                yield Finding.fail(
+                        "there is no topic " + topic,
+                        meant == null ? "Check its spelling: kafka-topics.sh --list." : "Did you mean " + meant + "?");
+            }
             case NONE -> Finding.ok("the client can see the topic " + topic);
             default -> Finding.warn("the topic " + topic + " has a problem: " + error.message(), "Try it again.");
         };
