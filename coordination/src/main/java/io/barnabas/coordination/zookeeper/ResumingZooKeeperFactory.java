@@ -3,6 +3,7 @@ package io.barnabas.coordination.zookeeper;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.Testable;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
@@ -32,6 +33,30 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
         ZooKeeper connect(String servers, Watcher watcher, Resumption session) throws IOException;
     }
 
+    /** A client that notices when Curator gives it up. Curator's timer can hit a client that has only just replaced another. */
+    private static final class Client extends ZooKeeper {
+        private volatile boolean givenUp;
+
+        Client(String servers, Watcher watcher, Resumption session, ZKClientConfig settings) throws IOException {
+            super(
+                    servers,
+                    session.timeoutMs(),
+                    watcher,
+                    session.id(),
+                    session.password(),
+                    false,
+                    new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()),
+                    settings);
+        }
+
+        /** Curator calls this only to inject an expiry. After a call of ours, a refused session is merely tried once more. */
+        @Override
+        public Testable getTestable() {
+            givenUp = true;
+            return super.getTestable();
+        }
+    }
+
     private final Connector connector;
     /** Each client has its own event thread. This lock holds back the events of a new client until the old one's last is handled. */
     private final Object events = new Object();
@@ -53,15 +78,7 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     }
 
     static Connector connector(ZKClientConfig settings) {
-        return (servers, watcher, session) -> new ZooKeeper(
-                servers,
-                session.timeoutMs(),
-                watcher,
-                session.id(),
-                session.password(),
-                false,
-                new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()),
-                settings);
+        return (servers, watcher, session) -> new Client(servers, watcher, session, settings);
     }
 
     /** Sets the listener that runs before Curator learns that the connection cannot be used any more. */
@@ -99,7 +116,9 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
 
     /** A client gives up after the session timeout or later. If a resuming one has ended earlier, a server has refused it. */
     private synchronized void forgetIfRefused() {
-        if (resumingSinceNs != null
+        boolean givenUp = client instanceof Client own && own.givenUp;
+        if (!givenUp
+                && resumingSinceNs != null
                 && System.nanoTime() - resumingSinceNs < TimeUnit.MILLISECONDS.toNanos(session.timeoutMs())) {
             forget();
         }

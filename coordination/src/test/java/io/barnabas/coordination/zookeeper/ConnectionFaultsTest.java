@@ -15,8 +15,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +45,9 @@ class ConnectionFaultsTest {
 
     @AfterEach
     void stop() throws IOException {
-        store.close();
+        if (store != null) {
+            store.close();
+        }
         observer.close();
         relay.close();
         server.close();
@@ -106,6 +112,30 @@ class ConnectionFaultsTest {
         assertEquals(Code.CONNECTION_LOSS, failure(ephemeral));
         assertTrue(Await.value(store.exists("/late", null)).isEmpty());
         assertFalse(watch.isDone());
+    }
+
+    @Test
+    void shouldKeepTheSessionIfCuratorGivesUpAClientThatHasJustBegunToResumeIt() throws Exception {
+        // Given
+        ResumingZooKeeperFactory clients = new ResumingZooKeeperFactory(
+                ResumingZooKeeperFactory.connector(new PlainClientConfig()), LONG_SESSION_MS);
+        List<KeeperState> states = new CopyOnWriteArrayList<>();
+        Watcher curator = event -> states.add(event.getState());
+        ZooKeeper first = clients.newZooKeeper(relay.address(), LONG_SESSION_MS, curator, false);
+        Await.until("the session", () -> states.contains(KeeperState.SyncConnected));
+        clients.remember();
+        relay.cut();
+        first.getTestable().injectSessionExpiration();
+        Await.until("the first expiry", () -> states.contains(KeeperState.Expired));
+        ZooKeeper second = clients.newZooKeeper(relay.address(), LONG_SESSION_MS, curator, false);
+        states.clear();
+
+        // When
+        second.getTestable().injectSessionExpiration();
+
+        // Then
+        Await.until("the second expiry", () -> states.contains(KeeperState.Expired));
+        assertEquals(first.getSessionId(), clients.sessionId());
     }
 
     @Test
