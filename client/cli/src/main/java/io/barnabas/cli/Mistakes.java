@@ -41,7 +41,7 @@ final class Mistakes {
         CommandSpec command = parsed.commandSpec();
         int end = parsed.expandedArgs().indexOf("--");
         for (String word : parsed.unmatched()) {
-            boolean operand = end >= 0 && parsed.expandedArgs().indexOf(word) > end;
+            boolean operand = end >= 0 && parsed.expandedArgs().lastIndexOf(word) > end;
             if (word.length() > 1 && word.startsWith("-") && !operand) {
                 throw unknownOption(word, command);
             }
@@ -60,15 +60,24 @@ final class Mistakes {
         }
     }
 
-    /** Refuses an argument that looks like an option, unless it is attached with an equals sign. */
+    /** Refuses an argument that looks like an option, unless it is attached with an equals sign, and a value after a flag. */
     private static void checkArguments(ParseResult parsed) {
         for (OptionSpec option : parsed.matchedOptions()) {
+            if (option.arity().max() == 0 && parsed.originalArgs().stream().anyMatch(word -> assigns(word, option))) {
+                throw new UsageException("Option " + name(option) + " takes no argument");
+            }
             for (String argument : option.originalStringValues()) {
                 if (argument.matches("-[^\\d.].*") && parsed.originalArgs().contains(argument)) {
                     throw unknownOption(argument, parsed.commandSpec());
                 }
             }
         }
+    }
+
+    /** Whether the word is the option's name or a prefix of it, followed by an equals sign. */
+    private static boolean assigns(String word, OptionSpec option) {
+        int equals = word.indexOf('=');
+        return equals > 2 && option.longestName().startsWith(word.substring(0, equals));
     }
 
     private static UsageException unknownOption(String word, CommandSpec command) {
@@ -102,6 +111,10 @@ final class Mistakes {
             return new UsageException(
                     "Cannot parse argument '" + invalid.getValue() + "' of option " + name(option),
                     choices == null ? null : "choose one of " + String.join(", ", choices) + ".");
+        }
+        if (error.getCause() instanceof IndexOutOfBoundsException) {
+            // The cause is an empty word. Picocli's message would repeat the command line with its passwords.
+            return new UsageException("Unexpected argument ''");
         }
         return new UsageException(error.getMessage().replaceFirst("^Error: ", ""));
     }

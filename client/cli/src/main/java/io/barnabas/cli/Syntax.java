@@ -21,12 +21,15 @@ public enum Syntax {
 
     /** Configures the parser of a command and of its subcommands. */
     void configure(CommandLine commandLine) {
+        // Picocli fails when it looks for the name that an empty word abbreviates, and an operand may be empty.
+        boolean abbreviations = this == ARGPARSE
+                && commandLine.getCommandSpec().positionalParameters().isEmpty();
         commandLine
                 .setExpandAtFiles(false)
                 // This also allows an attached argument: -blocalhost:9092.
                 .setPosixClusteredShortOptionsAllowed(this == ARGPARSE)
-                .setAbbreviatedOptionsAllowed(this == ARGPARSE)
-                .setAbbreviatedSubcommandsAllowed(this == ARGPARSE)
+                .setAbbreviatedOptionsAllowed(abbreviations)
+                .setAbbreviatedSubcommandsAllowed(abbreviations)
                 .setAllowOptionsAsOptionParameters(this == JOPT)
                 // Mistakes reports these two, so that an unknown option comes before the required option that it was
                 // meant to be.

@@ -148,7 +148,7 @@ class BaseCommandTest {
 
     @Test
     void shouldAcceptOneDashAndIgnoreWordsAndFlagValues() {
-        assertTrue(accepted(Syntax.JOPT, "-topic", "a", "extra", "-list=no", "--list", "--", "--nosuch").list);
+        assertTrue(accepted(Syntax.JOPT, "-topic", "a", "extra", "-list=no", "--list", "--", "--nosuch", "--").list);
     }
 
     @Test
@@ -182,6 +182,9 @@ class BaseCommandTest {
             ARGPARSE | --topic --list             | Option topic requires an argument
             ARGPARSE | --topic -x                 | x is not a recognized option
             ARGPARSE | --topic a --list=yes       | Cannot parse argument 'yes' of option list
+            ARGPARSE | --topic a --li=false       | Option list takes no argument
+            ARGPARSE | --topic a --list=          | Option list takes no argument
+            ARGPARSE | --topic a  --config secret | Unexpected argument ''
             ARGPARSE | --topic a --co x           | '--co' is not unique: it matches '--config', '--codec'
             STANDARD | --top a                    | top is not a recognized option
             """)

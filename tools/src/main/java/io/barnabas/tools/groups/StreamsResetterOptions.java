@@ -111,6 +111,11 @@ final class StreamsResetterOptions {
         if (applicationId == null) {
             throw new UsageException("Missing required option(s) [application-id]");
         }
+        List.of(inputTopics, intermediateTopics, internalTopics).forEach(topics -> topics.removeIf(String::isEmpty));
+        // An empty list would mean all internal topics.
+        if (given.has("internal-topics") && internalTopics.isEmpty()) {
+            throw new UsageException("--internal-topics names no topic");
+        }
         if (!given.among(TARGETS).isEmpty()) {
             given.requireOne(TARGETS);
         }
