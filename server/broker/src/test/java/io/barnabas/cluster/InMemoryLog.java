@@ -1,5 +1,6 @@
 package io.barnabas.cluster;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
@@ -13,6 +14,8 @@ import io.barnabas.storage.log.LogOffsetMetadata;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
+import io.barnabas.storage.producer.ProducerStateManager;
+import io.barnabas.storage.producer.VerificationGuard;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,6 +40,17 @@ public final class InMemoryLog implements PartitionLog {
     private volatile int reads;
     private volatile int groups;
     private volatile AppendContext lastContext;
+    private ProducerStateManager producers;
+
+    /** From now on the leader's appends follow the rules for producers and transactions. */
+    public void trackProducers() {
+        producers = new ProducerStateManager(new TopicPartition("memory", 0), Integer.MAX_VALUE);
+    }
+
+    @Override
+    public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
+        return producers == null ? null : producers.startVerification(producerId, producerEpoch, sequence, 0);
+    }
 
     /** What the last append of the leader depended on. */
     public AppendContext lastContext() {
@@ -87,6 +101,10 @@ public final class InMemoryLog implements PartitionLog {
         for (RecordBatch batch : records.batches()) {
             batch.setLastOffset(logEndOffset() + batch.lastOffsetDelta());
             batch.setPartitionLeaderEpoch(leaderEpoch);
+            if (producers != null) {
+                producers.throwIfNotAppendable(batch, first, context.origin(), context.guard());
+                producers.replay(batch).ifPresent(producers::completeTxn);
+            }
             add(batch);
             timestamp = Math.max(timestamp, batch.maxTimestamp());
         }

@@ -50,7 +50,7 @@ final class AppendQueue implements Runnable {
         return true;
     }
 
-    /** Appends what waits, up to a size. Runs as an event of the partition's owner. */
+    /** Appends what waits, up to a size or a marker. Runs as an event of the partition's owner. */
     @Override
     public void run() {
         int counted = size.get();
@@ -63,6 +63,10 @@ final class AppendQueue implements Runnable {
             bytes += append.sizeInBytes();
             if (!append.isValidatedFirst() && !append.isVerifiedFirst()) {
                 group.add(append);
+            }
+            if (append.isMarker()) {
+                // The checks of later batches must see that the transaction has ended.
+                break;
             }
         }
         PartitionAppend.appendAll(hosted, group);

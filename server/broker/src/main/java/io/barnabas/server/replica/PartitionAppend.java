@@ -4,6 +4,7 @@ import io.barnabas.cluster.Partition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
@@ -23,7 +24,7 @@ public final class PartitionAppend {
     private final int partition;
     private final ProduceOperation operation;
     private MemoryRecords records;
-    private VerificationGuard guard;
+    private AppendContext context;
     private HostedPartition hosted;
     private LogAppendInfo info;
     private int leaderEpoch;
@@ -35,6 +36,7 @@ public final class PartitionAppend {
         this.topic = topic;
         this.partition = partition;
         this.records = records;
+        this.context = operation.context();
     }
 
     public String topic() {
@@ -97,6 +99,11 @@ public final class PartitionAppend {
         return records;
     }
 
+    /** Whether the records are the marker that ends a transaction. */
+    boolean isMarker() {
+        return context.origin() == AppendOrigin.COORDINATOR;
+    }
+
     /** The connection of the producer. Its batches keep their order. */
     String connection() {
         return operation.connection();
@@ -127,7 +134,13 @@ public final class PartitionAppend {
             return false;
         }
         try {
-            return hosted.verifications().takes(this, records.firstBatch(), check());
+            RecordBatch batch = records.firstBatch();
+            if (!batch.isTransactional() || !batch.hasProducerId()) {
+                return false;
+            }
+            // Unless a verification replaces this, the log checks that the transaction is still open when it writes.
+            context = AppendContext.CLIENT_IN_TRANSACTION;
+            return hosted.verifications().takes(this, batch, check());
         } catch (RuntimeException e) {
             LOG.error("Error while verifying a transaction in partition {}-{}", topic, partition, e);
             refuseAndFinish(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
@@ -137,7 +150,7 @@ public final class PartitionAppend {
 
     /** The coordinator has agreed. Runs as an event of the partition's owner. */
     void appendVerified(VerificationGuard verified) {
-        guard = verified;
+        context = new AppendContext(AppendOrigin.CLIENT, verified);
         appendAll(hosted, List.of(this));
     }
 
@@ -218,7 +231,6 @@ public final class PartitionAppend {
     }
 
     private LeaderAppend toLeaderAppend() {
-        AppendContext context = guard == null ? operation.context() : new AppendContext(AppendOrigin.CLIENT, guard);
         return new LeaderAppend(records, context, operation.requiredAcks() == Partition.ACKS_ALL);
     }
 

@@ -38,9 +38,6 @@ final class PendingVerifications {
      * @return false when there is nothing to wait for
      */
     boolean takes(PartitionAppend append, RecordBatch batch, TransactionCheck check) {
-        if (!batch.isTransactional() || !batch.hasProducerId()) {
-            return false;
-        }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
         Verification pending = byProducer.get(producer);
         if (pending != null) {

@@ -8,7 +8,7 @@ import io.barnabas.storage.validation.AppendOrigin;
  *
  * @param origin who wrote the records
  * @param guard from {@link UnifiedLog#startVerification}, for records that begin a transaction which its coordinator has
- *     verified since; null where nothing is verified
+ *     verified since, or {@link VerificationGuard#ALREADY_OPEN}; null where verification is switched off
  * @param afterTakeover true while an unknown producer must begin with sequence number 0, because its earlier batches
  *     may still be on their way from the previous leader
  */
@@ -18,6 +18,10 @@ public record AppendContext(AppendOrigin origin, VerificationGuard guard, boolea
 
     /** Records of a producer to a leader that followed another a moment ago. */
     public static final AppendContext CLIENT_AFTER_TAKEOVER = new AppendContext(AppendOrigin.CLIENT, null, true);
+
+    /** Records of a producer that continue its open transaction. */
+    public static final AppendContext CLIENT_IN_TRANSACTION =
+            new AppendContext(AppendOrigin.CLIENT, VerificationGuard.ALREADY_OPEN);
 
     /** Records of a coordinator of this broker. */
     public static final AppendContext COORDINATOR = new AppendContext(AppendOrigin.COORDINATOR);

@@ -46,7 +46,9 @@ final class LogAppender {
     /** Appends the batches in their order, as many as possible with one write. Each gets an outcome of its own. */
     void appendAsLeader(List<LeaderAppend> appends, int leaderEpoch) {
         for (int i = 0; i < appends.size(); i++) {
-            validate(appends.get(i));
+            if (!appends.get(i).isSettled()) {
+                validate(appends.get(i));
+            }
         }
         log.lock.lock();
         try {

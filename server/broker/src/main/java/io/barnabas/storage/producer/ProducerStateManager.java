@@ -93,7 +93,8 @@ public final class ProducerStateManager {
      * Decides whether a leader may append the batch.
      *
      * @param firstOffset the offset its first record would get
-     * @param guard what {@link #startVerification} gave for a batch that needs it, else null
+     * @param guard what {@link #startVerification} gave, {@link VerificationGuard#ALREADY_OPEN} if it gave none, or null
+     *     if transactions are not verified
      * @throws ApiException INVALID_PRODUCER_EPOCH, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_TXN_STATE or
      *     TRANSACTION_COORDINATOR_FENCED
      * @throws io.barnabas.common.record.InvalidRecordException when it is a control batch that does not parse

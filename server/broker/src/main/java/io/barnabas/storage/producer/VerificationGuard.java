@@ -6,5 +6,8 @@ package io.barnabas.storage.producer;
  * started before an abort cannot open a transaction after it.
  */
 public final class VerificationGuard {
+    /** Begins no transaction. For a batch that was not verified because its transaction was open: it must still be. */
+    public static final VerificationGuard ALREADY_OPEN = new VerificationGuard();
+
     VerificationGuard() {}
 }

@@ -27,7 +27,8 @@ public record TransactionQuestion(
     }
 
     TransactionalProducer producer(VerificationGuard guard) {
-        return new TransactionalProducer(producerId, producerEpoch, guard);
+        boolean isOpen = guard == null && verifier != null;
+        return new TransactionalProducer(producerId, producerEpoch, isOpen ? VerificationGuard.ALREADY_OPEN : guard);
     }
 
     void ask(TopicPartition partition, Consumer<Errors> done) {
