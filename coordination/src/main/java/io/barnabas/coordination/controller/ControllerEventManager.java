@@ -1,5 +1,6 @@
 package io.barnabas.coordination.controller;
 
+import io.barnabas.common.Failures;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -94,8 +95,8 @@ final class ControllerEventManager {
         running = Thread.currentThread();
         try {
             event.run();
-        } catch (RuntimeException e) {
-            LOG.error("Error processing a controller event. Continuing with the next event", e);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Error processing a controller event. Continuing with the next event", Failures.triage(e));
         } finally {
             running = null;
         }

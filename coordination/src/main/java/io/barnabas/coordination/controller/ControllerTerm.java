@@ -1,5 +1,6 @@
 package io.barnabas.coordination.controller;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
 import io.barnabas.controller.ClusterCounts;
 import io.barnabas.controller.ClusterState;
@@ -264,7 +265,21 @@ final class ControllerTerm {
 
     private void next() {
         while (!busy && !suspended && !ended && !tasks.isEmpty()) {
-            process(tasks.removeFirst());
+            Task task = tasks.removeFirst();
+            guarded(task, () -> process(task));
+        }
+    }
+
+    /** After a failure the event is lost and the state may be half changed, so the term starts over. */
+    private void guarded(Task task, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error thrown) {
+            RuntimeException e = Failures.triage(thrown);
+            String event = task.event().getClass().getSimpleName();
+            LOG.error("[Controller id={}] Error processing the event {}", config.brokerId(), event, e);
+            task.answer().completeExceptionally(e);
+            reloadLater("the event " + event + " failed");
         }
     }
 
@@ -289,7 +304,7 @@ final class ControllerTerm {
                     busy = false;
                     if (thrown == null) {
                         reloadPauseMs = MIN_RELOAD_PAUSE_MS;
-                        apply(decision, answer, task);
+                        guarded(task, () -> apply(decision, answer, task));
                         next();
                     } else {
                         task.answer().completeExceptionally(thrown);

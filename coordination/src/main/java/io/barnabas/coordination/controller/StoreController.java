@@ -243,8 +243,13 @@ public final class StoreController implements Controller {
                         answer.complete(refused);
                         return;
                     }
-                    work.apply(current)
-                            .whenComplete((value, thrown) -> answer.complete(thrown == null ? value : refused));
+                    try {
+                        work.apply(current)
+                                .whenComplete((value, thrown) -> answer.complete(thrown == null ? value : refused));
+                    } catch (RuntimeException | Error e) {
+                        answer.complete(refused);
+                        throw e;
+                    }
                 });
         if (!taken) {
             answer.complete(refused);

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.Failures;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -74,8 +75,8 @@ final class LifeLoop {
         return () -> {
             try {
                 work.run();
-            } catch (RuntimeException e) {
-                LOG.error("Error in the failure detector. Continuing with the next event", e);
+            } catch (RuntimeException | Error e) {
+                LOG.error("Error in the failure detector. Continuing with the next event", Failures.triage(e));
             }
         };
     }

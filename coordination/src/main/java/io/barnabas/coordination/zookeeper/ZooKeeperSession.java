@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.Failures;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
 import io.barnabas.coordination.store.MetadataStoreException;
 import java.io.IOException;
@@ -216,8 +217,8 @@ final class ZooKeeperSession implements AutoCloseable {
         }
         try {
             request.answer().complete(request.reply().apply(event));
-        } catch (RuntimeException e) {
-            request.answer().completeExceptionally(e);
+        } catch (RuntimeException | Error e) {
+            request.answer().completeExceptionally(Failures.triage(e));
         }
     }
 

@@ -160,6 +160,22 @@ abstract class ControllerContract {
     }
 
     @Test
+    void shouldAnswerAndStartOverAfterAnErrorInAnEvent() {
+        // Given
+        Controller controller = controllerOfT();
+        brokers.nextError.set(new NoClassDefFoundError("expected by the test"));
+
+        // When
+        var answer = Await.value(controller.alterPartitionReassignments(reassign(List.of(0, 2))));
+
+        // Then
+        assertEquals(Errors.NOT_CONTROLLER.code(), answer.errorCode());
+        Await.until(
+                "broker 2 has its replica",
+                () -> brokers.leaders.getOrDefault(2, Map.of()).containsKey(T0));
+    }
+
+    @Test
     void shouldShowTheClusterOnTheActiveControllerOnly() {
         // Given
         controllerOfT();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Brokers that note what the controller tells them, and do at once what it asks. */
@@ -35,6 +36,9 @@ final class RecordingBrokers implements BrokerChannel {
 
     /** Replicas on failed directories. */
     final Set<PartitionAndReplica> failed = ConcurrentHashMap.newKeySet();
+
+    /** Thrown by the next request, if it is set. */
+    final AtomicReference<Error> nextError = new AtomicReference<>();
 
     private final Map<Integer, Integer> controllerEpochs = new ConcurrentHashMap<>();
     private final List<ApiMessage> sent = new ArrayList<>();
@@ -60,6 +64,10 @@ final class RecordingBrokers implements BrokerChannel {
 
     @Override
     public void send(int brokerId, ApiMessage request, short version, Consumer<ApiMessage> onResponse) {
+        Error error = nextError.getAndSet(null);
+        if (error != null) {
+            throw error;
+        }
         synchronized (this) {
             // Like real brokers, ignore the requests of a former controller.
             if (epoch(request) < controllerEpochs.getOrDefault(brokerId, 0)) {

@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.GuardedScheduler;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,15 +27,7 @@ final class BackgroundThreads {
     }
 
     private static ScheduledThreadPoolExecutor named(String name) {
-        ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
-        pool.setRemoveOnCancelPolicy(true);
-        pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        pool.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
-        return pool;
+        return new GuardedScheduler(name, 1);
     }
 
     /** @param networkThreads see {@link BrokerExecutors#networkThreads} */

@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.AppInfo;
+import io.barnabas.common.Failures;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
@@ -25,6 +26,7 @@ public final class BrokerMain {
             commandLine.message().get().print();
             System.exit(commandLine.message().get().exitCode());
         }
+        Failures.haltOnFatalErrors();
         KafkaConfig config = readConfig(commandLine);
         KafkaServer server = new KafkaServer(config);
         // The hook also runs when startup exits below; shutdown of a server that is half there is part of its contract.

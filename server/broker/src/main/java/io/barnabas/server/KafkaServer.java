@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.ClusterCoordination;
@@ -388,8 +389,8 @@ public final class KafkaServer {
         void run() {
             try {
                 action.run();
-            } catch (RuntimeException e) {
-                LOG.error("Error while closing the {}", what, e);
+            } catch (RuntimeException | Error e) {
+                LOG.error("Error while closing the {}", what, Failures.triage(e));
             }
         }
     }

@@ -36,6 +36,7 @@ public final class InMemoryLog implements PartitionLog {
     private volatile int minInSyncReplicas = 1;
     private volatile boolean deletable = true;
     private volatile ApiException failure;
+    private volatile Error nextError;
     private volatile ApiException readFailure;
     private volatile int reads;
     private volatile int groups;
@@ -70,6 +71,11 @@ public final class InMemoryLog implements PartitionLog {
     /** Every append fails with this from now on; null for none. */
     public void failAppends(ApiException newFailure) {
         failure = newFailure;
+    }
+
+    /** The next group of appends throws this. */
+    public void failNextGroup(Error error) {
+        nextError = error;
     }
 
     /** Every read fails with this from now on; null for none. */
@@ -115,6 +121,11 @@ public final class InMemoryLog implements PartitionLog {
     @Override
     public void appendAsLeader(List<LeaderAppend> appends, int leaderEpoch) {
         groups = groups + 1;
+        Error error = nextError;
+        if (error != null) {
+            nextError = null;
+            throw error;
+        }
         PartitionLog.super.appendAsLeader(appends, leaderEpoch);
     }
 

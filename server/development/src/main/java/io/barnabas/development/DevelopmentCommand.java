@@ -2,6 +2,7 @@ package io.barnabas.development;
 
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
+import io.barnabas.common.Failures;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.server.StartupException;
@@ -37,6 +38,7 @@ public final class DevelopmentCommand extends BaseCommand {
 
     /** Runs until a signal ends the process; exits 1 if it cannot start. */
     public static void main(String[] args) {
+        Failures.haltOnFatalErrors();
         try {
             int exitCode = new DevelopmentCommand(System.out, System.err).run(args);
             if (exitCode != SUCCESS) {

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.common;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorState.Absent;
@@ -146,8 +147,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
             appendedEnd = endOffset;
             try {
                 shard.replayMarker(producerId, endOffset - 1, committed);
-            } catch (RuntimeException e) {
-                bugs.accept(e);
+            } catch (RuntimeException | Error e) {
+                bugs.accept(Failures.triage(e));
             }
         }
     }
@@ -211,8 +212,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         CoordinatorResult result;
         try {
             result = event.apply(shard);
-        } catch (RuntimeException e) {
-            bugs.accept(e);
+        } catch (RuntimeException | Error e) {
+            bugs.accept(Failures.triage(e));
             refused.accept(Errors.UNKNOWN_SERVER_ERROR);
             return;
         }
@@ -255,8 +256,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     private void onTimer(Active<S> active, LongFunction<CoordinatorResult> event) {
         try {
             persist(active.shard(), event.apply(clock.nowMs()));
-        } catch (RuntimeException e) {
-            bugs.accept(e);
+        } catch (RuntimeException | Error e) {
+            bugs.accept(Failures.triage(e));
         }
     }
 
@@ -283,8 +284,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         } catch (ApiException e) {
             settle(result, e.error());
             return;
-        } catch (RuntimeException e) {
-            bugs.accept(e);
+        } catch (RuntimeException | Error e) {
+            bugs.accept(Failures.triage(e));
             settle(result, Errors.UNKNOWN_SERVER_ERROR);
             return;
         }
@@ -355,8 +356,8 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
             } else {
                 result.onFailed().accept(asCoordinatorError(outcome));
             }
-        } catch (RuntimeException e) {
-            bugs.accept(e);
+        } catch (RuntimeException | Error e) {
+            bugs.accept(Failures.triage(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.config;
 
+import io.barnabas.common.Failures;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.metadata.ConfigEntity;
@@ -141,19 +142,19 @@ public final class DynamicBrokerConfig {
     private static void tell(Consumer<BrokerConfigs> listener, BrokerConfigs after) {
         try {
             listener.accept(after);
-        } catch (RuntimeException e) {
-            LOG.error("Could not apply a changed configuration. The previous one stays in effect", e);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Could not apply a changed configuration. The previous one stays in effect", Failures.triage(e));
         }
     }
 
     private static void tell(BrokerReconfigurable part, KafkaConfig before, KafkaConfig after) {
         try {
             part.reconfigure(before, after);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error(
                     "Could not apply the changed configuration of {}. The previous one stays in effect",
                     part.reconfigurableConfigs(),
-                    e);
+                    Failures.triage(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.controller;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
@@ -68,7 +69,8 @@ public final class LocalBroker {
         ApiMessage response;
         try {
             response = carryOut(request, version);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error thrown) {
+            RuntimeException e = Failures.triage(thrown);
             LOG.error("Could not carry out a request of the controller", e);
             onFailure.accept(e);
             return;

@@ -1,6 +1,7 @@
 package io.barnabas.server.fetcher;
 
 import io.barnabas.cluster.FollowerLog;
+import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
@@ -216,8 +217,8 @@ final class FollowedPartition implements Runnable {
             } else {
                 perform(current);
             }
-        } catch (RuntimeException e) {
-            failure = e;
+        } catch (RuntimeException | Error e) {
+            failure = Failures.triage(e);
         } finally {
             answer = null;
             readPosition();

@@ -71,7 +71,7 @@ public final class AutoTopicCreation {
         Map<String, CompletableFuture<CreatedTopic>> creations;
         try {
             creations = topicAdmin.createTopics(wanted, false);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             wanted.forEach(topic -> end(topic.name(), e));
             throw e;
         }

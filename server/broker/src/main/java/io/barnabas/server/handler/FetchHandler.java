@@ -3,6 +3,7 @@ package io.barnabas.server.handler;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.cluster.LogReadInfo;
+import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -235,8 +236,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             FetchResponseData response;
             try {
                 response = responseOf(reads);
-            } catch (RuntimeException e) {
-                context.fail(e);
+            } catch (RuntimeException | Error e) {
+                context.fail(Failures.triage(e));
                 return;
             }
             context.respond(response);

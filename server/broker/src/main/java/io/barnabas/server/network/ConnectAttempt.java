@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.metadata.EndPoint;
 import io.netty.channel.Channel;
@@ -119,7 +120,16 @@ final class ConnectAttempt {
         }
     }
 
+    /** Runs in a listener of a future. Netty would only log a failure, and the link would wait for ever. */
     private void logIn() {
+        try {
+            startLogin();
+        } catch (RuntimeException | Error e) {
+            refused("login failed: " + Failures.triage(e));
+        }
+    }
+
+    private void startLogin() {
         if (security.login() == null) {
             link.onConnected(this, current);
             return;

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +42,9 @@ final class ConnectionSweeper implements Runnable {
             return;
         }
         if (timer == null) {
-            timer = connection.eventLoop().scheduleWithFixedDelay(this, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+            timer = connection
+                    .eventLoop()
+                    .scheduleWithFixedDelay(Failures.guarded(this), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         }
     }
 

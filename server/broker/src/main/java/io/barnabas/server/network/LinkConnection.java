@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.FrameGuard;
@@ -138,8 +139,9 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             body.write(writer, header.apiVersion());
             frame.setInt(frame.readerIndex(), frame.readableBytes() - LENGTH_BYTES);
             return frame;
-        } catch (RuntimeException e) {
-            NettyBrokerLink.LOG.error("Could not encode {} version {}", header.api().name, header.apiVersion(), e);
+        } catch (RuntimeException | Error e) {
+            NettyBrokerLink.LOG.error(
+                    "Could not encode {} version {}", header.api().name, header.apiVersion(), Failures.triage(e));
             frame.release();
             return null;
         }

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
@@ -148,8 +149,8 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     void onSuspect(int brokerId) {
         try {
             onSuspect.accept(brokerId);
-        } catch (RuntimeException e) {
-            LOG.error("The listener for connection failures of broker {} failed", brokerId, e);
+        } catch (RuntimeException | Error e) {
+            LOG.error("The listener for connection failures of broker {} failed", brokerId, Failures.triage(e));
         }
     }
 

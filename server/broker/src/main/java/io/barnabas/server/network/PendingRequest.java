@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.RequestHeader;
@@ -53,7 +54,7 @@ final class PendingRequest {
         try {
             handler.onResponse(response, release);
         } catch (RuntimeException | Error e) {
-            LOG.error("The response callback of {} failed", api().name, e);
+            LOG.error("The response callback of {} failed", api().name, Failures.triage(e));
         }
     }
 
@@ -61,7 +62,7 @@ final class PendingRequest {
         try {
             handler.onFailure(failure);
         } catch (RuntimeException | Error e) {
-            LOG.error("The failure callback of {} failed", api().name, e);
+            LOG.error("The failure callback of {} failed", api().name, Failures.triage(e));
         }
     }
 }

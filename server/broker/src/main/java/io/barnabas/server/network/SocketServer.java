@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.server.handler.RequestHandlers;
@@ -145,7 +146,7 @@ public final class SocketServer implements AutoCloseable {
             throw new RejectedExecutionException("The network threads end");
         }
         // Scheduled, because a network thread runs all its plain tasks before it reads from connections again.
-        thread.schedule(task, 0, TimeUnit.NANOSECONDS).addListener(outcome -> {
+        thread.schedule(Failures.guarded(task), 0, TimeUnit.NANOSECONDS).addListener(outcome -> {
             if (outcome.isCancelled()) {
                 task.run();
             }

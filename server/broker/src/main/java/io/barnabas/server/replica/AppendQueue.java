@@ -69,9 +69,12 @@ final class AppendQueue implements Runnable {
                 break;
             }
         }
-        PartitionAppend.appendAll(hosted, group);
-        if (size.addAndGet(-taken) > 0) {
-            hosted.executeAlways(this);
+        try {
+            PartitionAppend.appendAll(hosted, group);
+        } finally {
+            if (size.addAndGet(-taken) > 0) {
+                hosted.executeAlways(this);
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ import io.barnabas.cluster.IsrProposal;
 import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.Partition;
 import io.barnabas.cluster.Replica;
+import io.barnabas.common.Failures;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -65,9 +66,9 @@ final class IsrManager {
         partitions.forEach((tp, hosted) -> {
             try {
                 maybeShrink(hosted);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 // A bug in one partition must not end the checks of all others.
-                LOG.error("{}Could not check the in-sync replicas", prefix(hosted.partition()), e);
+                LOG.error("{}Could not check the in-sync replicas", prefix(hosted.partition()), Failures.triage(e));
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
@@ -123,8 +124,8 @@ final class LogDirMoves {
         try {
             MemoryRecords piece = move.read(PIECE_BYTES);
             hosted.executeAlways(() -> append(tp, hosted, move, piece));
-        } catch (RuntimeException e) {
-            fail(tp, move, e);
+        } catch (RuntimeException | Error e) {
+            fail(tp, move, Failures.triage(e));
         }
     }
 
@@ -151,8 +152,8 @@ final class LogDirMoves {
         } catch (DiskFullException e) {
             LOG.debug("The move of {} waits for room", tp, e);
             scheduler.schedule(() -> copy(tp, hosted, move), NO_ROOM_PAUSE_MS, TimeUnit.MILLISECONDS);
-        } catch (RuntimeException e) {
-            fail(tp, move, e);
+        } catch (RuntimeException | Error e) {
+            fail(tp, move, Failures.triage(e));
         }
     }
 

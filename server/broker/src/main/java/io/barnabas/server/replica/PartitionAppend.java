@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.cluster.Partition;
+import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
@@ -115,7 +116,13 @@ public final class PartitionAppend {
      */
     boolean isValidatedFirst() {
         SchemaIds schemaIds = operation.schemaIds();
-        return schemaIds != null && hosted.schemas().takes(this, schemaIds);
+        try {
+            return schemaIds != null && hosted.schemas().takes(this, schemaIds);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Error while checking schema ids in partition {}-{}", topic, partition, Failures.triage(e));
+            refuseAndFinish(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
+            return true;
+        }
     }
 
     /** The schemas of the records exist. Runs as an event of the partition's owner. */
@@ -141,8 +148,8 @@ public final class PartitionAppend {
             // Unless a verification replaces this, the log checks that the transaction is still open when it writes.
             context = AppendContext.CLIENT_IN_TRANSACTION;
             return hosted.verifications().takes(this, batch, check());
-        } catch (RuntimeException e) {
-            LOG.error("Error while verifying a transaction in partition {}-{}", topic, partition, e);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Error while verifying a transaction in partition {}-{}", topic, partition, Failures.triage(e));
             refuseAndFinish(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
             return true;
         }
@@ -159,7 +166,16 @@ public final class PartitionAppend {
         error = reason.error();
         failure = reason;
         records = null;
-        operation.onAppended();
+        tellOperation();
+    }
+
+    /** A request that cannot be answered must not keep the others of its group from their answers. */
+    private void tellOperation() {
+        try {
+            operation.onAppended();
+        } catch (RuntimeException | Error e) {
+            LOG.error("Error while answering an append to partition {}-{}", topic, partition, Failures.triage(e));
+        }
     }
 
     /** How the records are verified if they begin a transaction, null when they are not. */
@@ -192,8 +208,8 @@ public final class PartitionAppend {
                 hosted.onHighWatermark();
             }
             hosted.onLogEnd();
-        } catch (RuntimeException e) {
-            failure = e;
+        } catch (RuntimeException | Error e) {
+            failure = Failures.triage(e);
         }
         if (countsTime) {
             shareTime(group, hosted.owner().nanoseconds() - beginNs);
@@ -203,10 +219,13 @@ public final class PartitionAppend {
                 batches.get(i).refuse(failure);
             }
         }
-        hosted.traffic().onProduced(batches);
-        int leaderEpoch = hosted.partition().state().leaderEpoch();
-        for (int i = 0; i < group.size(); i++) {
-            group.get(i).finish(batches.get(i), leaderEpoch);
+        try {
+            hosted.traffic().onProduced(batches);
+        } finally {
+            int leaderEpoch = hosted.partition().state().leaderEpoch();
+            for (int i = 0; i < group.size(); i++) {
+                group.get(i).finish(batches.get(i), leaderEpoch);
+            }
         }
     }
 
@@ -245,9 +264,8 @@ public final class PartitionAppend {
         } catch (RuntimeException e) {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);
             error = Errors.UNKNOWN_SERVER_ERROR;
-        } finally {
-            operation.onAppended();
         }
+        tellOperation();
     }
 
     HostedPartition hosted() {

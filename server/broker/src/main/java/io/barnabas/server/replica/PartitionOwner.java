@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.Failures;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * event. Otherwise the thread that is already running its events does. No thread waits for another. An uncontended event costs
  * two atomic operations and no allocation.
  *
- * <p>A thread runs the events of others for a few milliseconds at most. Then an executor continues, and the thread
+ * <p>A thread runs the events of others for 20 ms at most. Then an executor continues, and the thread
  * returns to its own work: a network thread has connections that wait for it.
  */
 public final class PartitionOwner {
@@ -150,15 +151,15 @@ public final class PartitionOwner {
         }
     }
 
-    /** Events handle their own failures. An exception here is a bug, and must not stop the partition. */
+    /** Events handle their own failures. A failure here is a bug, and must not stop the partition. */
     private static void run(Runnable event) {
         try {
             event.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error(
                     "Unexpected error in a partition's event {}",
                     event.getClass().getName(),
-                    e);
+                    Failures.triage(e));
         }
     }
 }

@@ -56,7 +56,7 @@ final class PendingVerifications {
         byProducer.put(producer, begun);
         try {
             ask(producer, begun, check);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             byProducer.remove(producer);
             throw e;
         }

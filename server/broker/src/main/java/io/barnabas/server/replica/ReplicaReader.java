@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.LogReadInfo;
 import io.barnabas.cluster.Partition;
+import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -138,12 +139,12 @@ final class ReplicaReader {
             LOG.debug(
                     "Fetch of {} at offset {}: {}", partition.topicPartition(), position.fetchOffset(), e.getMessage());
             return PartitionRead.failed(e.error());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error(
                     "Error processing fetch with offset {} on partition {}",
                     position.fetchOffset(),
                     partition.topicPartition(),
-                    e);
+                    Failures.triage(e));
             hosted.traffic().mark(TrafficMetric.FAILED_FETCH_REQUESTS, 1);
             return PartitionRead.failed(Errors.UNKNOWN_SERVER_ERROR);
         }

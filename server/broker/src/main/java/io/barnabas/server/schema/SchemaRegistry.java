@@ -1,5 +1,7 @@
 package io.barnabas.server.schema;
 
+import io.barnabas.common.Failures;
+import io.barnabas.common.GuardedScheduler;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.storage.validation.SchemaIds;
@@ -61,11 +63,7 @@ public final class SchemaRegistry implements SchemaIds {
     SchemaRegistry(RegistryServers servers, Times times) {
         this.servers = servers;
         this.times = times;
-        this.threads = new ScheduledThreadPoolExecutor(THREADS, task -> {
-            Thread thread = new Thread(task, "schema-registry-lookup");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = new GuardedScheduler("schema-registry-lookup", THREADS);
         threads.setKeepAliveTime(THREAD_IDLE_S, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
     }
@@ -121,9 +119,9 @@ public final class SchemaRegistry implements SchemaIds {
         try {
             answer = servers.exists(id) ? Answer.EXISTS : Answer.UNKNOWN;
             noteFailing(false, null);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             answer = Answer.NONE;
-            noteFailing(true, e);
+            noteFailing(true, e instanceof IOException failure ? failure : Failures.triage(e));
         }
         if (answer == Answer.UNKNOWN && isFirstLook) {
             threads.schedule(() -> lookUp(id, false), times.secondLook(), TimeUnit.MILLISECONDS);

@@ -94,7 +94,7 @@ final class LoadJob {
             loaded = true;
             onLoaded.accept(log);
             return log;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             abandon();
             throw e;
         }

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -78,8 +79,8 @@ final class LogAppender {
                     validation(),
                     append.context().origin(),
                     local.context().time().milliseconds()));
-        } catch (RuntimeException e) {
-            append.refuse(e);
+        } catch (RuntimeException | Error e) {
+            append.refuse(Failures.triage(e));
         }
     }
 
@@ -115,8 +116,8 @@ final class LogAppender {
                 }
             }
             throwIfFull(group.sizeInBytes() + valid.records().sizeInBytes(), !fromClient);
-        } catch (RuntimeException e) {
-            append.refuse(e);
+        } catch (RuntimeException | Error e) {
+            append.refuse(Failures.triage(e));
             return;
         }
         valid.assignOffsets(group.nextOffset(), leaderEpoch);
@@ -133,8 +134,8 @@ final class LogAppender {
             append(group.records(), group.firstOffset(), group.nextOffset() - 1, group.maxTimestamp());
         } catch (IOException e) {
             failure = log.failed("Error while appending records to " + log.topicPartition(), e);
-        } catch (RuntimeException e) {
-            failure = e;
+        } catch (RuntimeException | Error e) {
+            failure = Failures.triage(e);
         }
         for (int i = 0; i < appends.size(); i++) {
             LeaderAppend append = appends.get(i);

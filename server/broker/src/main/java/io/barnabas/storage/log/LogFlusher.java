@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Failures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -67,8 +68,8 @@ final class LogFlusher {
             }
             try {
                 next.log().flushWithProducers();
-            } catch (RuntimeException e) {
-                LOG.error("Could not flush {}", next.log(), e);
+            } catch (RuntimeException | Error e) {
+                LOG.error("Could not flush {}", next.log(), Failures.triage(e));
             }
             left -= next.bytes();
         }

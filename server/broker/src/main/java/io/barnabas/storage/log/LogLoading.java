@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import java.io.IOException;
@@ -242,12 +243,12 @@ final class LogLoading {
             report(job, log, time.milliseconds() - start, here.settled.incrementAndGet());
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error(
                     "Could not load the log of {} in {}. Continuing with the other logs",
                     tp,
                     job.directory().dir(),
-                    e);
+                    Failures.triage(e));
             // Its checkpointed values stay, and the directory is never marked as cleanly closed.
             incomplete.add(job.directory().dir());
             jobs.remove(tp);

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Failures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,7 @@ final class LogTasks {
     /**
      * Work that has not started.
      *
+     * @param scheduler must repeat a periodic task after a failure, like {@link io.barnabas.common.GuardedScheduler}
      * @param logs the broker's logs: a view, not a copy
      */
     LogTasks(LogManagerSettings settings, ScheduledExecutorService scheduler, Collection<UnifiedLog> logs) {
@@ -69,22 +71,15 @@ final class LogTasks {
         if (periodMs == Long.MAX_VALUE || periodMs <= 0) {
             return;
         }
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                // A task that throws would never run again.
-                LOG.error("Background work on logs failed. Retrying in {} ms", periodMs, e);
-            }
-        };
-        running.add(scheduler.scheduleWithFixedDelay(
-                guarded, settings.initialTaskDelayMs(), periodMs, TimeUnit.MILLISECONDS));
+        running.add(
+                scheduler.scheduleWithFixedDelay(task, settings.initialTaskDelayMs(), periodMs, TimeUnit.MILLISECONDS));
     }
 
     private static void guarded(UnifiedLog log, Consumer<UnifiedLog> work) {
         try {
             work.accept(log);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error thrown) {
+            RuntimeException e = Failures.triage(thrown);
             if (!log.isClosed()) {
                 LOG.error("Background work on {} failed", log.topicPartition(), e);
             }

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
@@ -37,8 +38,8 @@ public interface PartitionLog {
             if (!append.isSettled()) {
                 try {
                     append.complete(appendAsLeader(append.records(), leaderEpoch, append.context()));
-                } catch (RuntimeException e) {
-                    append.refuse(e);
+                } catch (RuntimeException | Error e) {
+                    append.refuse(Failures.triage(e));
                 }
             }
         }

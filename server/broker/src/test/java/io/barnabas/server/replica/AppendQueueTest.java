@@ -40,4 +40,22 @@ class AppendQueueTest {
         // Then
         assertEquals(1, broker.log(0).logEndOffset());
     }
+
+    @Test
+    void shouldAnswerEveryRequestAndContinueAfterAnError() {
+        // Given
+        broker.log(0).failNextGroup(new UnsatisfiedLinkError("expected by the test"));
+
+        // When
+        var first = broker.produce(1, 0);
+        var second = broker.produce(1, 0);
+        broker.loop.run();
+        var later = broker.produce(1, 0);
+        broker.loop.run();
+
+        // Then
+        assertEquals(List.of(1, 1, 1), List.of(first.completed, second.completed, later.completed));
+        assertEquals(List.of(Errors.UNKNOWN_SERVER_ERROR), second.errors());
+        assertEquals(List.of(Errors.NONE), later.errors());
+    }
 }

@@ -46,6 +46,22 @@ class PartitionOwnerTest {
     }
 
     @Test
+    void shouldRunLaterEventsAfterAnError() {
+        // Given
+        List<String> ran = new ArrayList<>();
+
+        // When
+        owner.execute(() -> {
+            owner.execute(() -> ran.add("waiting"));
+            throw new UnsatisfiedLinkError("expected by the test");
+        });
+        owner.execute(() -> ran.add("later"));
+
+        // Then
+        assertEquals(List.of("waiting", "later"), ran);
+    }
+
+    @Test
     void shouldRunAnEventOfAnEventAfterIt() {
         // Given
         List<String> order = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.barnabas.console.cluster;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiMessage;
@@ -120,8 +121,8 @@ public final class BrokerClient implements AutoCloseable {
             public void onResponse(ApiMessage response, Runnable release) {
                 try {
                     result.complete(reader.apply(response));
-                } catch (RuntimeException e) {
-                    result.completeExceptionally(e);
+                } catch (RuntimeException | Error e) {
+                    result.completeExceptionally(Failures.triage(e));
                 } finally {
                     release.run();
                 }

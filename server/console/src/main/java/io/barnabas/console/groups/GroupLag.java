@@ -1,5 +1,6 @@
 package io.barnabas.console.groups;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import java.util.Collection;
@@ -90,9 +91,9 @@ public final class GroupLag implements AutoCloseable {
                                     .map(offset -> offset.withEnd(endOffsets.get(offset.partition())))
                                     .toList()))
                     .toList();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             latest = List.of();
-            LOG.warn("The lag of consumer groups cannot be read. Trying again in {} ms", PAUSE_MS, e);
+            LOG.warn("The lag of consumer groups cannot be read. Trying again in {} ms", PAUSE_MS, Failures.triage(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.metrics.Distribution;
@@ -101,8 +102,8 @@ public final class Sampler implements AutoCloseable {
             values.put(Measure.TRAFFIC, Map.of("Received", rate("BytesInPerSec"), "Sent", rate("BytesOutPerSec")));
             values.put(Measure.PRODUCE_TIME, produceTimes());
             history.add(time.milliseconds(), values);
-        } catch (RuntimeException e) {
-            LOG.warn("The history of the console has no values for this minute", e);
+        } catch (RuntimeException | Error e) {
+            LOG.warn("The history of the console has no values for this minute", Failures.triage(e));
         }
         return true;
     }

@@ -1,5 +1,6 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.Failures;
 import io.barnabas.console.access.Access;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
@@ -43,8 +44,8 @@ public final class PageThreads implements AutoCloseable {
                             Response response;
                             try {
                                 response = page.show(request, user);
-                            } catch (RuntimeException e) {
-                                LOG.error("The page {} failed", request.path(), e);
+                            } catch (RuntimeException | Error e) {
+                                LOG.error("The page {} failed", request.path(), Failures.triage(e));
                                 response = Response.text(500, "The page failed. The broker's log says why.");
                             }
                             reply.accept(response);

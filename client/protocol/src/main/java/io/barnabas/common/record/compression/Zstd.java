@@ -20,17 +20,29 @@ public final class Zstd {
      * @param level -131072 to 22
      */
     public static OutputStream compress(OutputStream out, int level) throws IOException {
-        return new BufferedOutputStream(
-                new ZstdOutputStreamNoFinalizer(out, RecyclingBufferPool.INSTANCE, level), PENDING_SIZE);
+        try {
+            return new BufferedOutputStream(
+                    new ZstdOutputStreamNoFinalizer(out, RecyclingBufferPool.INSTANCE, level), PENDING_SIZE);
+        } catch (LinkageError e) {
+            throw NativeLibrary.ZSTD.cannotLoad(e);
+        }
     }
 
     /** The stream holds native memory until it is closed. */
     public static InputStream decompress(ByteBuffer data) throws IOException {
-        return new ZstdInputStreamNoFinalizer(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);
+        try {
+            return new ZstdInputStreamNoFinalizer(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);
+        } catch (LinkageError e) {
+            throw NativeLibrary.ZSTD.cannotLoad(e);
+        }
     }
 
     /** The stream holds native memory until it is closed or collected. */
     public static InputStream decompressUntilCollected(ByteBuffer data) throws IOException {
-        return new ZstdInputStream(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);
+        try {
+            return new ZstdInputStream(new ByteBufferInput(data), RecyclingBufferPool.INSTANCE);
+        } catch (LinkageError e) {
+            throw NativeLibrary.ZSTD.cannotLoad(e);
+        }
     }
 }

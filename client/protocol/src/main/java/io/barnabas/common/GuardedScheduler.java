@@ -1,0 +1,38 @@
+package io.barnabas.common;
+
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A scheduler with daemon threads that passes the failures of its {@link Runnable}s to {@link Failures}. A periodic task
+ * runs again after a failure. Delayed and periodic tasks are dropped at the shutdown.
+ */
+public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
+    /** @param name of its threads, which start on demand */
+    public GuardedScheduler(String name, int threads) {
+        super(threads, task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        });
+        setRemoveOnCancelPolicy(true);
+        setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    /** {@link #execute} calls this, too. */
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        return super.schedule(Failures.guarded(task), delay, unit);
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long initialDelay, long period, TimeUnit unit) {
+        return super.scheduleAtFixedRate(Failures.guarded(task), initialDelay, period, unit);
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long initialDelay, long delay, TimeUnit unit) {
+        return super.scheduleWithFixedDelay(Failures.guarded(task), initialDelay, delay, unit);
+    }
+}

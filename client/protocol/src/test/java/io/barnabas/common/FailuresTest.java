@@ -1,0 +1,74 @@
+package io.barnabas.common;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FailuresTest {
+    private final List<Throwable> fatal = new ArrayList<>();
+
+    @BeforeEach
+    void watchThisThread() {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, thrown) -> fatal.add(thrown));
+    }
+
+    @AfterEach
+    void stopWatching() {
+        Thread.currentThread().setUncaughtExceptionHandler(null);
+    }
+
+    @Test
+    void shouldFailOnlyTheWorkIfTheJvmIsSound() {
+        Error direct = new OutOfMemoryError("Cannot reserve 8 bytes of direct buffer memory");
+        for (Error error : List.of(new UnsatisfiedLinkError(), new StackOverflowError(), direct)) {
+            assertSame(error, Failures.triage(error).getCause());
+        }
+        assertEquals(List.of(), fatal);
+    }
+
+    @Test
+    void shouldReportFatalErrors() {
+        // Given
+        Error memory = new OutOfMemoryError();
+        Error assertion = new AssertionError();
+
+        // When
+        assertSame(memory, Failures.triage(memory).getCause());
+        assertThrows(AssertionError.class, () -> Failures.triage(assertion));
+
+        // Then
+        assertEquals(List.of(memory, assertion), fatal);
+    }
+
+    @Test
+    void shouldRepeatAPeriodicTaskAfterAnError() throws InterruptedException {
+        // Given
+        GuardedScheduler scheduler = new GuardedScheduler("test", 1);
+        CountDownLatch runs = new CountDownLatch(2);
+        Runnable task = () -> {
+            runs.countDown();
+            if (runs.getCount() > 0) {
+                throw new NoClassDefFoundError("expected by the test");
+            }
+        };
+
+        try {
+            // When
+            scheduler.scheduleWithFixedDelay(task, 0, 1, TimeUnit.MILLISECONDS);
+
+            // Then
+            assertTrue(runs.await(30, TimeUnit.SECONDS));
+        } finally {
+            scheduler.shutdownNow();
+        }
+    }
+}
