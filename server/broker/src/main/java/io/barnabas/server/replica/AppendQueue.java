@@ -61,7 +61,7 @@ final class AppendQueue implements Runnable {
             PartitionAppend append = waiting.poll();
             taken++;
             bytes += append.sizeInBytes();
-            if (!append.isValidatedFirst() && !append.isVerifiedFirst()) {
+            if (append.runChecks()) {
                 group.add(append);
             }
             if (append.isMarker()) {

@@ -23,7 +23,7 @@ final class HostedPartition implements OwnedPartition {
     private final WaitList deleteWaits = new WaitList();
     private final AppendQueue appends = new AppendQueue(this);
     private final PendingVerifications verifications = new PendingVerifications(this);
-    private final PendingSchemas schemas = new PendingSchemas(this);
+    private final List<AppendCheck> checks = List.of(new PendingSchemas(this), verifications);
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -69,14 +69,9 @@ final class HostedPartition implements OwnedPartition {
         return appends;
     }
 
-    /** Appends waiting for transaction coordinators. Used only in events of the partition's owner. */
-    PendingVerifications verifications() {
-        return verifications;
-    }
-
-    /** Appends waiting for a schema registry. Used only in events of the partition's owner. */
-    PendingSchemas schemas() {
-        return schemas;
+    /** What an append must pass, in this order. Used only in events of the partition's owner. */
+    List<AppendCheck> checks() {
+        return checks;
     }
 
     /** Deletions waiting for the followers' log start offsets. */

@@ -5,11 +5,9 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
-import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
@@ -27,6 +25,7 @@ public final class PartitionAppend {
     private MemoryRecords records;
     private AppendContext context;
     private HostedPartition hosted;
+    private int nextCheck;
     private LogAppendInfo info;
     private int leaderEpoch;
     private volatile Errors error = Errors.NONE;
@@ -110,63 +109,56 @@ public final class PartitionAppend {
         return operation.connection();
     }
 
-    /**
-     * Whether the append has to wait for a schema registry, which then continues it, or was refused. Runs as an event
-     * of the partition's owner.
-     */
-    boolean isValidatedFirst() {
-        SchemaIds schemaIds = operation.schemaIds();
-        try {
-            return schemaIds != null && hosted.schemas().takes(this, schemaIds);
-        } catch (RuntimeException | Error e) {
-            LOG.error("Error while checking schema ids in partition {}-{}", topic, partition, Failures.triage(e));
-            refuseAndFinish(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
-            return true;
-        }
+    /** Tells which schema ids exist. Null if the records do not come from a producer. */
+    SchemaIds schemaIds() {
+        return operation.schemaIds();
     }
 
-    /** The schemas of the records exist. Runs as an event of the partition's owner. */
-    void appendValidated() {
-        if (!isVerifiedFirst()) {
+    /** Sets what the log checks when it writes the records. */
+    void context(AppendContext conditions) {
+        context = conditions;
+    }
+
+    /**
+     * Runs the remaining checks in their order. Runs as an event of the partition's owner.
+     *
+     * @return true if the caller must append the records; false if a check has kept or rejected them
+     */
+    boolean runChecks() {
+        List<AppendCheck> checks = hosted.checks();
+        while (nextCheck < checks.size()) {
+            if (!apply(run(checks.get(nextCheck++)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The check that kept the append has its result. Runs as an event of the partition's owner. */
+    void resume(AppendCheck.Result result) {
+        if (apply(result) && runChecks()) {
             appendAll(hosted, List.of(this));
         }
     }
 
-    /**
-     * Whether the append has to wait for a transaction coordinator, which then continues it. Runs as an event of the
-     * partition's owner.
-     */
-    boolean isVerifiedFirst() {
-        if (check() == null) {
-            return false;
-        }
+    private AppendCheck.Result run(AppendCheck check) {
         try {
-            RecordBatch batch = records.firstBatch();
-            if (!batch.isTransactional() || !batch.hasProducerId()) {
-                return false;
-            }
-            // Unless a verification replaces this, the log checks that the transaction is still open when it writes.
-            context = AppendContext.CLIENT_IN_TRANSACTION;
-            return hosted.verifications().takes(this, batch, check());
+            return check.check(this);
         } catch (RuntimeException | Error e) {
-            LOG.error("Error while verifying a transaction in partition {}-{}", topic, partition, Failures.triage(e));
-            refuseAndFinish(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
-            return true;
+            LOG.error("Error while checking an append to partition {}-{}", topic, partition, Failures.triage(e));
+            return new AppendCheck.Reject(new ApiException(Errors.UNKNOWN_SERVER_ERROR));
         }
     }
 
-    /** The coordinator has agreed. Runs as an event of the partition's owner. */
-    void appendVerified(VerificationGuard verified) {
-        context = new AppendContext(AppendOrigin.CLIENT, verified);
-        appendAll(hosted, List.of(this));
-    }
-
-    /** The records will not be appended. Runs as an event of the partition's owner. */
-    void refuseAndFinish(ApiException reason) {
-        error = reason.error();
-        failure = reason;
-        records = null;
-        tellOperation();
+    /** Answers a rejected append. Returns whether the append continues. */
+    private boolean apply(AppendCheck.Result result) {
+        if (result instanceof AppendCheck.Reject reject) {
+            error = reject.reason().error();
+            failure = reject.reason();
+            records = null;
+            tellOperation();
+        }
+        return result == AppendCheck.Step.CONTINUE;
     }
 
     /** A request that cannot be answered must not keep the others of its group from their answers. */
@@ -179,7 +171,7 @@ public final class PartitionAppend {
     }
 
     /** How the records are verified if they begin a transaction, null when they are not. */
-    TransactionCheck check() {
+    TransactionCheck transactionCheck() {
         return operation.check();
     }
 

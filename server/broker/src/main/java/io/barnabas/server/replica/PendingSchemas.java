@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * behind them, to keep their order. Other producers continue. All methods are called in an event of the partition's
  * owner.
  */
-final class PendingSchemas {
+final class PendingSchemas implements AppendCheck {
     /**
      * The maximum number of waiting appends per partition. Their memory and the registry's response time have separate limits.
      */
@@ -35,40 +35,35 @@ final class PendingSchemas {
         this.hosted = hosted;
     }
 
-    /**
-     * Keeps the append if it has to wait, or refuses it.
-     *
-     * @return false if it can continue now
-     */
-    boolean takes(PartitionAppend append, SchemaIds schemaIds) {
+    @Override
+    public Result check(PartitionAppend append) {
+        SchemaIds schemaIds = append.schemaIds();
+        if (schemaIds == null) {
+            return Step.CONTINUE;
+        }
         PartitionLog log = hosted.partition().log();
         RecordSchemas schemas = log == null ? null : log.schemas(append.records(), schemaIds);
         if (schemas == null && size == 0) {
-            return false;
+            return Step.CONTINUE;
         }
         Queue<Waiting> earlier = byConnection.get(append.connection());
         if (schemas == null && earlier == null) {
-            return false;
+            return Step.CONTINUE;
         }
         CompletableFuture<RecordValidationException> verdict =
                 schemas == null ? CompletableFuture.completedFuture(null) : schemas.verdict();
         if (earlier == null && verdict.isDone()) {
-            RecordValidationException refusal = verdict.join();
-            if (refusal != null) {
-                refuse(append, refusal);
-            }
-            return refusal != null;
+            return resultOf(append, verdict.join());
         }
         if (size == MAX_WAITING) {
-            refuse(append, Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for the schema registry"));
-            return true;
+            return reject(append, Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for the schema registry"));
         }
         byConnection
                 .computeIfAbsent(append.connection(), connection -> new ArrayDeque<>())
                 .add(new Waiting(append, verdict));
         size++;
         verdict.thenRun(() -> hosted.executeAlways(() -> release(append.connection())));
-        return true;
+        return Step.WAIT;
     }
 
     /** Continues the connection's waiting appends in order, up to the first one without a verdict. */
@@ -77,24 +72,23 @@ final class PendingSchemas {
         while (waiting != null && !waiting.isEmpty() && waiting.peek().verdict().isDone()) {
             Waiting first = waiting.remove();
             size--;
-            RecordValidationException refusal = first.verdict().join();
-            if (refusal == null) {
-                first.append().appendValidated();
-            } else {
-                refuse(first.append(), refusal);
-            }
+            first.append().resume(resultOf(first.append(), first.verdict().join()));
         }
         if (waiting != null && waiting.isEmpty()) {
             byConnection.remove(connection);
         }
     }
 
-    private void refuse(PartitionAppend append, ApiException refusal) {
+    private Result resultOf(PartitionAppend append, RecordValidationException verdict) {
+        return verdict == null ? Step.CONTINUE : reject(append, verdict);
+    }
+
+    private Result reject(PartitionAppend append, ApiException refusal) {
         if (refusal.error() != Errors.INVALID_RECORD && hosted.partition().state() instanceof Leader) {
             hosted.partition().log().awaitRetry(append.records().firstBatch());
         }
         hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
         hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
-        append.refuseAndFinish(refusal);
+        return new Reject(refusal);
     }
 }

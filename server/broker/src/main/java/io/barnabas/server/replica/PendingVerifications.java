@@ -5,7 +5,9 @@ import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.producer.VerificationGuard;
+import io.barnabas.storage.validation.AppendOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Map;
  * Later batches of the same producer wait behind the first one, to keep their order. Other producers continue. All
  * methods are called in an event of the partition's owner.
  */
-final class PendingVerifications {
+final class PendingVerifications implements AppendCheck {
     /** The maximum number of waiting appends per producer. Clients have 5 requests in flight. Memory has a separate limit. */
     private static final int MAX_WAITING = 1_000;
 
@@ -31,25 +33,29 @@ final class PendingVerifications {
         this.hosted = hosted;
     }
 
-    /**
-     * Keeps the append if it has to wait for the coordinator. The append continues or is refused when the response
-     * arrives.
-     *
-     * @return false when there is nothing to wait for
-     */
-    boolean takes(PartitionAppend append, RecordBatch batch, TransactionCheck check) {
+    @Override
+    public Result check(PartitionAppend append) {
+        TransactionCheck check = append.transactionCheck();
+        if (check == null) {
+            return Step.CONTINUE;
+        }
+        RecordBatch batch = append.records().firstBatch();
+        if (!batch.isTransactional() || !batch.hasProducerId()) {
+            return Step.CONTINUE;
+        }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
         Verification pending = byProducer.get(producer);
         if (pending != null) {
-            join(pending, append);
-            return true;
+            return join(pending, append);
         }
         Partition partition = hosted.partition();
         VerificationGuard guard = partition.state() instanceof Leader
                 ? partition.log().startVerification(producer.id(), producer.epoch(), batch.baseSequence())
                 : null;
         if (guard == null) {
-            return false;
+            // The log checks that the transaction is still open when it writes.
+            append.context(AppendContext.CLIENT_IN_TRANSACTION);
+            return Step.CONTINUE;
         }
         Verification begun = new Verification(guard, new ArrayList<>(1));
         begun.waiting().add(append);
@@ -60,7 +66,7 @@ final class PendingVerifications {
             byProducer.remove(producer);
             throw e;
         }
-        return true;
+        return Step.WAIT;
     }
 
     private void ask(Producer producer, Verification verification, TransactionCheck check) {
@@ -74,12 +80,17 @@ final class PendingVerifications {
                         outcomes -> hosted.executeAlways(() -> onOutcome(producer, verification, outcomes.get(tp))));
     }
 
-    private static void join(Verification pending, PartitionAppend append) {
-        if (pending.waiting().size() < MAX_WAITING) {
-            pending.waiting().add(append);
-        } else {
-            append.refuseAndFinish(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for a verification"));
+    private static Result join(Verification pending, PartitionAppend append) {
+        if (pending.waiting().size() >= MAX_WAITING) {
+            return new Reject(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for a verification"));
         }
+        pending.waiting().add(append);
+        return Step.WAIT;
+    }
+
+    private static void resume(PartitionAppend append, VerificationGuard guard) {
+        append.context(new AppendContext(AppendOrigin.CLIENT, guard));
+        append.resume(Step.CONTINUE);
     }
 
     private void onOutcome(Producer producer, Verification verification, Errors outcome) {
@@ -88,9 +99,9 @@ final class PendingVerifications {
         }
         for (PartitionAppend append : verification.waiting()) {
             if (outcome == Errors.NONE) {
-                append.appendVerified(verification.guard());
+                resume(append, verification.guard());
             } else {
-                append.refuseAndFinish(append.check().refusal(outcome));
+                append.resume(new Reject(append.transactionCheck().refusal(outcome)));
             }
         }
     }
@@ -102,7 +113,6 @@ final class PendingVerifications {
         }
         List<Verification> given = new ArrayList<>(byProducer.values());
         byProducer.clear();
-        given.forEach(
-                verification -> verification.waiting().forEach(append -> append.appendVerified(verification.guard())));
+        given.forEach(verification -> verification.waiting().forEach(append -> resume(append, verification.guard())));
     }
 }
