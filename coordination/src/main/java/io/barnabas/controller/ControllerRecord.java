@@ -16,13 +16,40 @@ public sealed interface ControllerRecord {
     void replay(ControllerContext context);
 
     /** Must be in the store, fenced by the controller epoch, before it is replayed. */
-    sealed interface Persisted extends ControllerRecord {}
+    sealed interface Persisted extends ControllerRecord {
+        /** Calls the visitor's method for this kind of record. */
+        void accept(Visitor visitor);
+
+        /** Has a method for every record, so that a forgotten one does not compile. Java 17 has no switch over types. */
+        interface Visitor {
+            void on(PartitionCreated record);
+
+            void on(PartitionChanged record);
+
+            void on(TopicRemoved record);
+
+            void on(TopicDeletionRefused record);
+
+            void on(AssignmentChanged record);
+
+            void on(LegacyReassignmentsDropped record);
+
+            void on(LegacyElectionsHeld record);
+
+            void on(NotificationsHandled record);
+        }
+    }
 
     /** Not written to the store: it is already there, or it matters only during this controller's term. */
     sealed interface Observed extends ControllerRecord {}
 
     /** A partition has its first leader. */
     record PartitionCreated(TopicPartition partition, PartitionRegistration registration) implements Persisted {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
         @Override
         public void replay(ControllerContext context) {
             context.put(partition, registration.withPartitionEpoch(LeaderAndIsr.INITIAL_PARTITION_EPOCH));
@@ -31,6 +58,11 @@ public sealed interface ControllerRecord {
 
     /** A partition has another leader or in-sync set; the registration still carries the epoch it is based on. */
     record PartitionChanged(TopicPartition partition, PartitionRegistration registration) implements Persisted {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
         @Override
         public void replay(ControllerContext context) {
             context.put(
@@ -42,6 +74,11 @@ public sealed interface ControllerRecord {
     /** All replicas of a topic are deleted. The topic, its configuration and its deletion mark are removed. */
     record TopicRemoved(String topic, Set<Integer> partitions) implements Persisted {
         @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
+        @Override
         public void replay(ControllerContext context) {
             context.forget(topic);
         }
@@ -49,6 +86,11 @@ public sealed interface ControllerRecord {
 
     /** The deletion mark is removed. The topic stays if it exists. */
     record TopicDeletionRefused(String topic) implements Persisted {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
         @Override
         public void replay(ControllerContext context) {
             context.unmarkForDeletion(topic);
@@ -58,6 +100,11 @@ public sealed interface ControllerRecord {
     /** Some partitions of a topic have other replicas or other target replicas. Written before any partition state. */
     record AssignmentChanged(String topic, Map<Integer, ReplicaAssignment> partitions) implements Persisted {
         @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
+        @Override
         public void replay(ControllerContext context) {
             context.changeAssignment(topic, partitions);
         }
@@ -65,6 +112,11 @@ public sealed interface ControllerRecord {
 
     /** Reassignments from Kafka's old znode that are complete or impossible. They are removed from the znode. */
     record LegacyReassignmentsDropped(Set<TopicPartition> partitions) implements Persisted {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
         @Override
         public void replay(ControllerContext context) {
             context.dropLegacyReassignments(partitions);
@@ -74,6 +126,11 @@ public sealed interface ControllerRecord {
     /** The elections that an operator requested in Kafka's old znode are done, and the znode is deleted. */
     record LegacyElectionsHeld() implements Persisted {
         @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
+        @Override
         public void replay(ControllerContext context) {
             // Only the znode changes.
         }
@@ -81,6 +138,11 @@ public sealed interface ControllerRecord {
 
     /** Notifications of brokers have been handled, and their znodes are deleted. */
     record NotificationsHandled(Kind kind, Set<String> names) implements Persisted {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+
         @Override
         public void replay(ControllerContext context) {
             // Only the znodes change.

@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Writes the controller's records. The version of {@code /controller_epoch} fences every transaction. Many records share a
@@ -51,42 +52,71 @@ final class ControllerRecordWriter {
      * so that no state refers to a reassignment that the topic does not contain.
      */
     CompletableFuture<Void> write(List<Persisted> records) {
-        List<CompletableFuture<?>> moves = new ArrayList<>();
-        List<Persisted> others = new ArrayList<>(records.size());
-        for (Persisted record : records) {
-            if (record instanceof ControllerRecord.AssignmentChanged r) {
-                moves.add(assignments.change(r.topic(), r.partitions()));
-            } else {
-                others.add(record);
-            }
-        }
-        return moves.isEmpty() ? writeOthers(others) : Futures.all(moves).thenCompose(nothing -> writeOthers(others));
+        Writes writes = new Writes();
+        records.forEach(record -> record.accept(writes));
+        return writes.moves.isEmpty()
+                ? writes.writeOthers()
+                : Futures.all(writes.moves).thenCompose(nothing -> writes.writeOthers());
     }
 
-    private CompletableFuture<Void> writeOthers(List<Persisted> records) {
-        List<CompletableFuture<?>> writes = new ArrayList<>();
-        List<ControllerRecord.PartitionCreated> created = new ArrayList<>();
-        List<Write> changes = new ArrayList<>();
-        for (Persisted record : records) {
-            if (record instanceof ControllerRecord.PartitionCreated r) {
-                created.add(r);
-            } else if (record instanceof ControllerRecord.PartitionChanged r) {
-                changes.add(change(r));
-            } else if (record instanceof ControllerRecord.TopicRemoved r) {
-                writes.add(removeTopic(r.topic()));
-            } else if (record instanceof ControllerRecord.TopicDeletionRefused r) {
-                writes.add(fenced.deleteLeniently(List.of(DeleteTopicsZNode.path(r.topic()))));
-            } else if (record instanceof ControllerRecord.LegacyReassignmentsDropped r) {
-                writes.add(assignments.dropLegacy(r.partitions()));
-            } else if (record instanceof ControllerRecord.LegacyElectionsHeld) {
-                writes.add(fenced.deleteLeniently(List.of(PreferredReplicaElectionZNode.PATH)));
-            } else if (record instanceof ControllerRecord.NotificationsHandled r) {
-                writes.add(fenced.deleteLeniently(paths(r)));
-            }
+    /** The writes of one decision. Those of assignments start at once, the others with {@link #writeOthers}. */
+    private final class Writes implements Persisted.Visitor {
+        private final List<CompletableFuture<?>> moves = new ArrayList<>();
+        private final List<Supplier<CompletableFuture<?>>> others = new ArrayList<>();
+        private final List<ControllerRecord.PartitionCreated> created = new ArrayList<>();
+        private final List<Write> changes = new ArrayList<>();
+
+        @Override
+        public void on(ControllerRecord.PartitionCreated record) {
+            created.add(record);
         }
-        writes.add(createPartitions(created));
-        chunks(changes, RECORDS_PER_MULTI).forEach(chunk -> writes.add(fenced.multi(chunk)));
-        return Futures.all(writes);
+
+        @Override
+        public void on(ControllerRecord.PartitionChanged record) {
+            changes.add(change(record));
+        }
+
+        @Override
+        public void on(ControllerRecord.TopicRemoved record) {
+            others.add(() -> removeTopic(record.topic()));
+        }
+
+        @Override
+        public void on(ControllerRecord.TopicDeletionRefused record) {
+            delete(List.of(DeleteTopicsZNode.path(record.topic())));
+        }
+
+        @Override
+        public void on(ControllerRecord.AssignmentChanged record) {
+            moves.add(assignments.change(record.topic(), record.partitions()));
+        }
+
+        @Override
+        public void on(ControllerRecord.LegacyReassignmentsDropped record) {
+            others.add(() -> assignments.dropLegacy(record.partitions()));
+        }
+
+        @Override
+        public void on(ControllerRecord.LegacyElectionsHeld record) {
+            delete(List.of(PreferredReplicaElectionZNode.PATH));
+        }
+
+        @Override
+        public void on(ControllerRecord.NotificationsHandled record) {
+            delete(paths(record));
+        }
+
+        private void delete(List<String> paths) {
+            others.add(() -> fenced.deleteLeniently(paths));
+        }
+
+        CompletableFuture<Void> writeOthers() {
+            List<CompletableFuture<?>> writes = new ArrayList<>();
+            others.forEach(write -> writes.add(write.get()));
+            writes.add(createPartitions(created));
+            chunks(changes, RECORDS_PER_MULTI).forEach(chunk -> writes.add(fenced.multi(chunk)));
+            return Futures.all(writes);
+        }
     }
 
     private static List<String> paths(ControllerRecord.NotificationsHandled handled) {

@@ -65,6 +65,7 @@ final class ControllerTerm {
     private final ControllerRecordWriter writer;
     private final InterBrokerProtocol protocol;
     private final Deque<Task> tasks = new ArrayDeque<>();
+    private final Effects effects = new Effects();
     private KafkaController kafka;
     private ClusterNews news;
     private LoadedTerm term;
@@ -315,7 +316,7 @@ final class ControllerTerm {
 
     private void apply(Decision decision, Supplier<?> answer, Task task) {
         decision.records().forEach(this::replay);
-        kafka.effects(decision).forEach(this::carryOut);
+        kafka.effects(decision).forEach(effect -> effect.accept(effects));
         List<ControllerEvent> followUps = decision.followUps();
         for (int i = followUps.size() - 1; i >= 0; i--) {
             tasks.addFirst(task(followUps.get(i)));
@@ -372,15 +373,26 @@ final class ControllerTerm {
         reloadPauseMs = Math.min(2 * reloadPauseMs, MAX_RELOAD_PAUSE_MS);
     }
 
-    private void carryOut(ControllerEffect effect) {
-        if (effect instanceof ControllerEffect.AddBroker add) {
+    /** Carries out the effects of decisions. */
+    private final class Effects implements ControllerEffect.Visitor {
+        @Override
+        public void on(ControllerEffect.AddBroker add) {
             LoadedTerm current = term;
             outside.channel().addBroker(add.broker(), () -> current.execute(() -> news.onUnreachable(add.broker())));
-        } else if (effect instanceof ControllerEffect.RemoveBroker remove) {
+        }
+
+        @Override
+        public void on(ControllerEffect.RemoveBroker remove) {
             outside.channel().removeBroker(remove.brokerId());
-        } else if (effect instanceof ControllerEffect.SendRequest send) {
+        }
+
+        @Override
+        public void on(ControllerEffect.SendRequest send) {
             requests.send(send);
-        } else if (effect instanceof ControllerEffect.ReadUncleanElectionConfig read) {
+        }
+
+        @Override
+        public void on(ControllerEffect.ReadUncleanElectionConfig read) {
             maybeElectUncleanly(read.topics());
         }
     }
