@@ -6,12 +6,12 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.FakePartitionLog;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.LogOffsetMetadata;
-import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateManager;
@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** A log in memory, as a list of batches. Like a log on disk, it allows one writer at a time and concurrent readers. */
-public final class InMemoryLog implements PartitionLog {
+public final class InMemoryLog extends FakePartitionLog {
     private record Batch(long baseOffset, long lastOffset, long maxTimestamp, int leaderEpoch, byte[] bytes) {}
 
     private volatile List<Batch> batches = List.of();
@@ -126,7 +126,7 @@ public final class InMemoryLog implements PartitionLog {
             nextError = null;
             throw error;
         }
-        PartitionLog.super.appendAsLeader(appends, leaderEpoch);
+        super.appendAsLeader(appends, leaderEpoch);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barnabas.simulation;
 
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -9,6 +10,10 @@ import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import io.barnabas.storage.producer.VerificationGuard;
+import io.barnabas.storage.validation.SchemaFields;
+import java.util.List;
 import java.util.OptionalInt;
 
 /** Delegates to a correct log. Tests override methods to introduce defects. */
@@ -112,5 +117,70 @@ class BrokenLog implements PartitionLog {
     @Override
     public boolean isDeletable() {
         return log.isDeletable();
+    }
+
+    @Override
+    public List<Long> boundariesBefore(long timestamp) {
+        return log.boundariesBefore(timestamp);
+    }
+
+    @Override
+    public String compressionType() {
+        return log.compressionType();
+    }
+
+    @Override
+    public boolean allowsDownConversion() {
+        return log.allowsDownConversion();
+    }
+
+    @Override
+    public SchemaFields schemaFields() {
+        return log.schemaFields();
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return log.maxMessageBytes();
+    }
+
+    @Override
+    public void awaitRetry(RecordBatch batch) {
+        log.awaitRetry(batch);
+    }
+
+    @Override
+    public long size() {
+        return log.size();
+    }
+
+    @Override
+    public int numberOfSegments() {
+        return log.numberOfSegments();
+    }
+
+    @Override
+    public boolean isFull() {
+        return log.isFull();
+    }
+
+    @Override
+    public int producerCount() {
+        return log.producerCount();
+    }
+
+    @Override
+    public boolean isUnstableFor(long ms) {
+        return log.isUnstableFor(ms);
+    }
+
+    @Override
+    public List<ProducerStateEntry> activeProducers() {
+        return log.activeProducers();
+    }
+
+    @Override
+    public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
+        return log.startVerification(producerId, producerEpoch, sequence);
     }
 }

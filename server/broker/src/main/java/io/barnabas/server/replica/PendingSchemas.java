@@ -3,9 +3,11 @@ package io.barnabas.server.replica;
 import io.barnabas.cluster.Leader;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.RecordValidationException;
+import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -23,6 +25,9 @@ final class PendingSchemas implements AppendCheck {
      * The maximum number of waiting appends per partition. Their memory and the registry's response time have separate limits.
      */
     private static final int MAX_WAITING = 1_000;
+
+    /** For decompression, shared by all partitions. */
+    private static final BufferSupplier BUFFERS = new BufferSupplier(16);
 
     private final HostedPartition hosted;
     private final Map<String, Queue<Waiting>> byConnection = new HashMap<>();
@@ -42,7 +47,10 @@ final class PendingSchemas implements AppendCheck {
             return Step.CONTINUE;
         }
         PartitionLog log = hosted.partition().log();
-        RecordSchemas schemas = log == null ? null : log.schemas(append.records(), schemaIds);
+        SchemaFields fields = log == null ? SchemaFields.NONE : log.schemaFields();
+        RecordSchemas schemas = fields == SchemaFields.NONE
+                ? null
+                : RecordSchemas.read(append.records(), fields, schemaIds, log.maxMessageBytes(), BUFFERS);
         if (schemas == null && size == 0) {
             return Step.CONTINUE;
         }

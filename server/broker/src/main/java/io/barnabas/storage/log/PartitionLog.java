@@ -7,8 +7,7 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.RecordSchemas;
-import io.barnabas.storage.validation.SchemaIds;
+import io.barnabas.storage.validation.SchemaFields;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -17,6 +16,9 @@ import java.util.OptionalInt;
  * blocks on the writer.
  *
  * <p>Methods that use the disk throw {@code ApiException(KAFKA_STORAGE_ERROR)} when the log directory has failed.
+ *
+ * <p>Default methods only call other methods. None may give an answer of its own, because a wrapper that forgets it would
+ * switch a protection off.
  */
 public interface PartitionLog {
     /** As {@link #appendAsLeader(MemoryRecords, int, AppendContext)}, for a producer's batches. */
@@ -97,9 +99,7 @@ public interface PartitionLog {
      * first, preceded by the log's end if that is older, too. -1 means the latest time, -2 the earliest. Used by
      * version 0 of ListOffsets.
      */
-    default List<Long> boundariesBefore(long timestamp) {
-        return List.of();
-    }
+    List<Long> boundariesBefore(long timestamp);
 
     /** The record with the largest time stamp, {@link TimestampAndOffset#NOT_FOUND} in an empty log. */
     TimestampAndOffset maxTimestamp();
@@ -117,52 +117,37 @@ public interface PartitionLog {
     boolean isDeletable();
 
     /** compression.type of the topic. */
-    default String compressionType() {
-        return "producer";
-    }
+    String compressionType();
 
     /** message.downconversion.enable: whether old consumers may have records rewritten. */
-    default boolean allowsDownConversion() {
-        return true;
-    }
+    boolean allowsDownConversion();
 
-    /** Reads the schema ids of a producer's batch. Returns null if the topic accepts records without them. */
-    default RecordSchemas schemas(MemoryRecords records, SchemaIds schemaIds) {
-        return null;
-    }
+    /** The parts of the topic's records that must begin with a known schema id. */
+    SchemaFields schemaFields();
+
+    /** max.message.bytes of the topic. */
+    int maxMessageBytes();
 
     /** A producer's batch was refused for the moment. Later ones must not be written before it. */
-    default void awaitRetry(RecordBatch batch) {}
+    void awaitRetry(RecordBatch batch);
 
     /** Bytes in all segments. */
-    default long size() {
-        return 0;
-    }
+    long size();
 
     /** Number of segments. */
-    default int numberOfSegments() {
-        return 1;
-    }
+    int numberOfSegments();
 
     /** Whether there is no room for more records. Reads continue. */
-    default boolean isFull() {
-        return false;
-    }
+    boolean isFull();
 
     /** Number of known idempotent and transactional producers. Takes no lock. */
-    default int producerCount() {
-        return 0;
-    }
+    int producerCount();
 
     /** Whether one transaction has held back {@code read_committed} for longer than this time. Takes no lock. */
-    default boolean isUnstableFor(long ms) {
-        return false;
-    }
+    boolean isUnstableFor(long ms);
 
     /** Returns the current state of all known producers by id. */
-    default List<ProducerStateEntry> activeProducers() {
-        return List.of();
-    }
+    List<ProducerStateEntry> activeProducers();
 
     /**
      * Begins to verify that a producer may begin a transaction here (KIP-890).
@@ -171,7 +156,5 @@ public interface PartitionLog {
      * @return the guard that the append must pass after the coordinator has confirmed; null if the transaction is
      *     already open here
      */
-    default VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
-        return null;
-    }
+    VerificationGuard startVerification(long producerId, short producerEpoch, int sequence);
 }

@@ -7,7 +7,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
@@ -17,9 +16,7 @@ import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
-import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.SchemaFields;
-import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,13 +105,13 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
-    public RecordSchemas schemas(MemoryRecords records, SchemaIds schemaIds) {
-        LogConfig config = config();
-        if (config.schemaFields() == SchemaFields.NONE) {
-            return null;
-        }
-        BufferSupplier buffers = logDir().decompressionBuffers();
-        return RecordSchemas.read(records, config.schemaFields(), schemaIds, config.maxMessageBytes(), buffers);
+    public SchemaFields schemaFields() {
+        return config().schemaFields();
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return config().maxMessageBytes();
     }
 
     @Override

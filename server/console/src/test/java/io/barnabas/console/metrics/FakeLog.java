@@ -2,16 +2,16 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.FakePartitionLog;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
-import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.util.OptionalInt;
 
 /** A log that has offsets and no records. */
-final class FakeLog implements PartitionLog {
+final class FakeLog extends FakePartitionLog {
     private final long endOffset;
     private long highWatermark;
 

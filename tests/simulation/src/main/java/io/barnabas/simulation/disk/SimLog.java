@@ -21,6 +21,7 @@ import io.barnabas.storage.producer.BatchMetadata;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.LogValidator;
+import io.barnabas.storage.validation.SchemaFields;
 import io.barnabas.storage.validation.ValidatedRecords;
 import io.barnabas.storage.validation.ValidationConfig;
 import java.io.ByteArrayOutputStream;
@@ -329,6 +330,61 @@ public final class SimLog implements PartitionLog {
     @Override
     public boolean isDeletable() {
         return true;
+    }
+
+    @Override
+    public List<Long> boundariesBefore(long timestamp) {
+        return List.of();
+    }
+
+    @Override
+    public String compressionType() {
+        return "producer";
+    }
+
+    @Override
+    public boolean allowsDownConversion() {
+        return true;
+    }
+
+    @Override
+    public SchemaFields schemaFields() {
+        return SchemaFields.NONE;
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return ValidationConfig.DEFAULT.maxMessageSize();
+    }
+
+    @Override
+    public void awaitRetry(RecordBatch batch) {
+        producers.manager().awaitRetry(batch, time.milliseconds());
+    }
+
+    @Override
+    public long size() {
+        return 0;
+    }
+
+    @Override
+    public int numberOfSegments() {
+        return 1;
+    }
+
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+
+    @Override
+    public int producerCount() {
+        return producers.manager().producerIdCount();
+    }
+
+    @Override
+    public boolean isUnstableFor(long ms) {
+        return false;
     }
 
     private interface EpochChange {

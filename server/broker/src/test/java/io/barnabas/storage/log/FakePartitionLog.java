@@ -1,0 +1,73 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import io.barnabas.storage.producer.VerificationGuard;
+import io.barnabas.storage.validation.SchemaFields;
+import java.util.List;
+
+/** The base of fake logs: default settings, no producers and no limits. */
+public abstract class FakePartitionLog implements PartitionLog {
+    @Override
+    public List<Long> boundariesBefore(long timestamp) {
+        return List.of();
+    }
+
+    @Override
+    public String compressionType() {
+        return "producer";
+    }
+
+    @Override
+    public boolean allowsDownConversion() {
+        return true;
+    }
+
+    @Override
+    public SchemaFields schemaFields() {
+        return SchemaFields.NONE;
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void awaitRetry(RecordBatch batch) {}
+
+    @Override
+    public long size() {
+        return 0;
+    }
+
+    @Override
+    public int numberOfSegments() {
+        return 1;
+    }
+
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+
+    @Override
+    public int producerCount() {
+        return 0;
+    }
+
+    @Override
+    public boolean isUnstableFor(long ms) {
+        return false;
+    }
+
+    @Override
+    public List<ProducerStateEntry> activeProducers() {
+        return List.of();
+    }
+
+    @Override
+    public VerificationGuard startVerification(long producerId, short producerEpoch, int sequence) {
+        return null;
+    }
+}
