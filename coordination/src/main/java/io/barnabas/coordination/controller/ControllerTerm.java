@@ -406,8 +406,15 @@ final class ControllerTerm {
         }
 
         private void ifCurrent(Runnable work) {
-            if (ofGeneration == generation && !ended) {
+            if (ofGeneration != generation || ended) {
+                return;
+            }
+            try {
                 work.run();
+            } catch (RuntimeException | Error e) {
+                // A notification is lost, and its watch may not be set again.
+                LOG.error("[Controller id={}] Error processing a notification", config.brokerId(), Failures.triage(e));
+                reloadLater("a notification failed");
             }
         }
 
