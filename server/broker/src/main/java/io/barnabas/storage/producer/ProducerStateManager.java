@@ -10,6 +10,7 @@ import io.barnabas.storage.validation.AppendOrigin;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,8 @@ public final class ProducerStateManager {
     private final Verifications verifications = new Verifications();
     /** The producers whose first batch was refused for the moment. */
     private final Verifications retries = new Verifications();
+
+    private final ExpiredProducers expired = new ExpiredProducers();
 
     private long mapEndOffset;
 
@@ -119,7 +122,8 @@ public final class ProducerStateManager {
     /**
      * Refuses a batch in the middle of an unknown idempotent producer's sequence for the moment. The batches before it
      * may still come from the previous leader, and could not be written after it. Producers retry. Transactions do not
-     * need this check, because they are written completely or have no effect.
+     * need this check, because they are written completely or have no effect. Nor does a batch that directly
+     * follows the last one of an expired producer, because the batches before it have been written.
      *
      * @throws ApiException NOT_ENOUGH_REPLICAS
      */
@@ -127,7 +131,8 @@ public final class ProducerStateManager {
         if (batch.hasProducerId()
                 && !batch.isTransactional()
                 && batch.baseSequence() > 0
-                && !producers.containsKey(batch.producerId())) {
+                && !producers.containsKey(batch.producerId())
+                && !expired.isContinuedBy(batch)) {
             throw new ApiException(
                     Errors.NOT_ENOUGH_REPLICAS,
                     "Nothing is known of producer " + batch.producerId() + " in partition " + topicPartition
@@ -234,7 +239,13 @@ public final class ProducerStateManager {
 
     /** Forgets producers that have been silent too long and have no open transaction. */
     public void removeExpiredProducers(long nowMs) {
-        producers.values().removeIf(entry -> isExpired(entry, nowMs));
+        for (Iterator<ProducerStateEntry> entries = producers.values().iterator(); entries.hasNext(); ) {
+            ProducerStateEntry entry = entries.next();
+            if (isExpired(entry, nowMs)) {
+                expired.add(entry);
+                entries.remove();
+            }
+        }
         verifications.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
         retries.removeOlderThan(producerIdExpirationMs.getAsInt(), nowMs);
     }
@@ -285,6 +296,7 @@ public final class ProducerStateManager {
         transactions.clear();
         verifications.clear();
         retries.clear();
+        expired.clear();
         mapEndOffset = offset;
     }
 
@@ -298,7 +310,9 @@ public final class ProducerStateManager {
     public void load(Collection<ProducerStateEntry> entries, long snapshotOffset, long nowMs) {
         truncateFullyAndStartAt(snapshotOffset);
         for (ProducerStateEntry entry : entries) {
-            if (!isExpired(entry, nowMs)) {
+            if (isExpired(entry, nowMs)) {
+                expired.add(entry);
+            } else {
                 producers.put(entry.producerId(), entry);
                 entry.currentTxnFirstOffset().ifPresent(offset -> transactions.begin(entry.producerId(), offset));
             }
