@@ -1,6 +1,7 @@
 package io.barnabas.common.record;
 
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.common.record.compression.CodecUnavailableException;
 import io.barnabas.common.record.compression.Zstd;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,6 +50,10 @@ final class StreamRecordCursor extends RecordCursor {
     }
 
     static InvalidRecordException undecodable(Exception cause) {
+        if (cause instanceof CodecUnavailableException unavailable) {
+            // The records may be valid.
+            throw unavailable;
+        }
         return new InvalidRecordException("Failed to decompress record batch: " + cause.getMessage(), cause);
     }
 

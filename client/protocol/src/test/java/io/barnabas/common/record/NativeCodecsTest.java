@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,11 +42,21 @@ class NativeCodecsTest {
 
     /** Prints why each codec cannot decompress, and why it cannot compress. */
     static final class UseCodecs {
+        private static final int CODEC_INDEX = 22;
+
+        /** A batch whose attributes name the codec. */
+        private static RecordBatch claiming(CompressionType type) {
+            RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
+            builder.append(0, new byte[1], new byte[1]);
+            MemoryRecords records = builder.build();
+            records.buffer().put(CODEC_INDEX, (byte) type.ordinal());
+            return records.firstBatch();
+        }
+
         public static void main(String[] args) throws IOException {
             for (CompressionType type : List.of(CompressionType.SNAPPY, CompressionType.ZSTD)) {
                 try {
-                    Compression.wrapForInput(type, ByteBuffer.allocate(1), new BufferSupplier(1))
-                            .close();
+                    claiming(type).cursor(BufferSupplier.NO_CACHING).next();
                 } catch (IllegalStateException e) {
                     System.out.println(e.getMessage());
                 }

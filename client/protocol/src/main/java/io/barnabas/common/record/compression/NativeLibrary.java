@@ -14,9 +14,9 @@ enum NativeLibrary {
     }
 
     /** Not an IOException, because neither the records nor a log directory are at fault. */
-    IllegalStateException cannotLoad(Error cause) {
+    CodecUnavailableException cannotLoad(Error cause) {
         String property = System.getProperty(folderProperty) == null ? "java.io.tmpdir" : folderProperty;
-        return new IllegalStateException(
+        return new CodecUnavailableException(
                 "Cannot load the native library of " + codec + ". It is unpacked into " + System.getProperty(property)
                         + ", which must be writable and not mounted noexec. Restart with another folder: -D" + property
                         + "=FOLDER in KAFKA_OPTS",
