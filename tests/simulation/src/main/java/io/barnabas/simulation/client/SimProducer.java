@@ -15,12 +15,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes to some partitions, idempotently, with acks=all; repeats every batch until it is acknowledged. */
+/**
+ * Writes to some partitions, idempotently, with acks=all and up to five batches in flight per partition. Repeats the
+ * batches in their order until they are acknowledged.
+ */
 public final class SimProducer extends SimClient {
     private static final short INIT_VERSION = 4;
     private static final short PRODUCE_VERSION = 9;
     private static final long BACKOFF_MS = 100;
     private static final int MAX_RECORDS = 3;
+    private static final int MAX_IN_FLIGHT = 5;
+    private static final int BURST_ONE_IN = 3;
 
     private final Witness witness;
     private final List<Stream> streams = new ArrayList<>();
@@ -29,10 +34,13 @@ public final class SimProducer extends SimClient {
     private long producerId = -1;
     private boolean stopping;
 
+    private record Batch(int sequence, int records) {}
+
     private static final class Stream {
         private final TopicPartition partition;
+        private final List<Batch> unacknowledged = new ArrayList<>();
         private int nextSequence;
-        private int records;
+        private int inFlight;
         private boolean idle;
         private Errors lastError = Errors.NONE;
 
@@ -41,7 +49,7 @@ public final class SimProducer extends SimClient {
         }
     }
 
-    /** @param paceMs pause between two batches to a partition, milliseconds */
+    /** @param paceMs pause between two writes to a partition, milliseconds */
     public SimProducer(
             SimNetwork network,
             String name,
@@ -92,7 +100,7 @@ public final class SimProducer extends SimClient {
         return name + ": "
                 + streams.stream()
                         .filter(stream -> !stream.idle)
-                        .map(stream -> stream.partition + " at sequence " + stream.nextSequence)
+                        .map(stream -> stream.partition + " waits for " + stream.unacknowledged)
                         .toList();
     }
 
@@ -101,7 +109,13 @@ public final class SimProducer extends SimClient {
             stream.idle = true;
             return;
         }
-        stream.records = 1 + queue.random().nextInt(MAX_RECORDS);
+        int batches =
+                queue.random().nextInt(BURST_ONE_IN) == 0 ? 1 + queue.random().nextInt(MAX_IN_FLIGHT) : 1;
+        for (int i = 0; i < batches; i++) {
+            Batch batch = new Batch(stream.nextSequence, 1 + queue.random().nextInt(MAX_RECORDS));
+            stream.nextSequence += batch.records;
+            stream.unacknowledged.add(batch);
+        }
         transmit(stream);
     }
 
@@ -111,60 +125,77 @@ public final class SimProducer extends SimClient {
             again(stream);
             return;
         }
-        this.<ProduceResponseData>send(
-                leader.brokerId(),
-                request(stream),
-                PRODUCE_VERSION,
-                response -> onResponse(
-                        stream,
-                        leader,
-                        response.responses().get(0).partitionResponses().get(0)),
-                () -> again(stream));
+        stream.inFlight = stream.unacknowledged.size();
+        for (Batch batch : stream.unacknowledged) {
+            this.<ProduceResponseData>send(
+                    leader.brokerId(),
+                    request(stream, batch),
+                    PRODUCE_VERSION,
+                    response -> {
+                        onResponse(
+                                stream,
+                                batch,
+                                leader,
+                                response.responses().get(0).partitionResponses().get(0));
+                        onReturned(stream);
+                    },
+                    () -> onReturned(stream));
+        }
     }
 
-    private ProduceRequestData request(Stream stream) {
-        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
-        batch.producerState(producerId, (short) 0, stream.nextSequence);
-        for (int i = 0; i < stream.records; i++) {
-            String value = name + "/" + (stream.nextSequence + i);
-            batch.append(1_700_000_000_000L, (byte[]) null, value.getBytes(StandardCharsets.US_ASCII));
+    private void onReturned(Stream stream) {
+        if (--stream.inFlight > 0 || stream.idle) {
+            return;
+        }
+        if (stream.unacknowledged.isEmpty()) {
+            later(paceMs, () -> next(stream));
+        } else {
+            again(stream);
+        }
+    }
+
+    private ProduceRequestData request(Stream stream, Batch batch) {
+        RecordBatchBuilder records = new RecordBatchBuilder(Compression.NONE);
+        records.producerState(producerId, (short) 0, batch.sequence);
+        for (int i = 0; i < batch.records; i++) {
+            String value = name + "/" + (batch.sequence + i);
+            records.append(1_700_000_000_000L, (byte[]) null, value.getBytes(StandardCharsets.US_ASCII));
         }
         TopicProduceData topic = new TopicProduceData().setName(stream.partition.topic());
         topic.partitionData()
                 .add(new PartitionProduceData()
                         .setIndex(stream.partition.partition())
-                        .setRecords(batch.build()));
+                        .setRecords(records.build()));
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MS / 2);
         request.topicData().add(topic);
         return request;
     }
 
-    private void onResponse(Stream stream, Leader leader, ProduceResponseData.PartitionProduceResponse response) {
+    private void onResponse(
+            Stream stream, Batch batch, Leader leader, ProduceResponseData.PartitionProduceResponse response) {
         Errors error = Errors.forCode(response.errorCode());
+        if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && !batch.equals(stream.unacknowledged.get(0))) {
+            // A batch before it has failed.
+            return;
+        }
         switch (error) {
             case NONE -> {
                 witness.onAcknowledged(
-                        stream.partition, response.baseOffset(), producerId, stream.nextSequence, stream.records);
-                stream.nextSequence += stream.records;
+                        stream.partition, response.baseOffset(), producerId, batch.sequence, batch.records);
+                stream.unacknowledged.remove(batch);
                 stream.lastError = error;
-                later(paceMs, () -> next(stream));
             }
-            case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> {
+            case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH ->
                 // An old leader that does not know of its successor may answer this.
-                stream.idle = witness.onLostSequence(
-                        stream.partition, leader.brokerId(), name + " at " + stream.nextSequence + ": " + error);
-                if (!stream.idle) {
-                    again(stream);
-                }
-            }
+                stream.idle |= witness.onLostSequence(
+                        stream.partition, leader.brokerId(), name + " at " + batch.sequence + ": " + error);
             default -> {
                 if (stream.lastError != error) {
                     stream.lastError = error;
                     queue.note(name + " writes to " + stream.partition + ": " + error + " "
                             + (response.errorMessage() == null ? "" : response.errorMessage()));
                 }
-                again(stream);
             }
         }
     }

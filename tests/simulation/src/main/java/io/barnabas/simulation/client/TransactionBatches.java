@@ -12,12 +12,16 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.simulation.client.TransactionErrors.Reaction;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** The writing part of a transactional producer: a batch per partition at a time, repeated until it is acknowledged. */
+/**
+ * The writing part of a transactional producer. It has up to five batches in flight per partition, and repeats them in
+ * their order until they are acknowledged.
+ */
 final class TransactionBatches {
     private static final int PRODUCE_VERSION = 9;
     private static final long BACKOFF_MS = 100;
@@ -26,6 +30,8 @@ final class TransactionBatches {
 
     /** The client gives up the batch after one in this many lost responses, as after a delivery time-out. */
     private static final int GIVES_UP = 3;
+
+    private static final int MAX_IN_FLIGHT = 5;
 
     private final SimClient client;
     private final String transactionalId;
@@ -41,6 +47,18 @@ final class TransactionBatches {
     private boolean stopped;
 
     private record Batch(String transaction, TopicPartition partition, List<SimTransaction.Item> items, int sequence) {}
+
+    /** The batches of one partition. */
+    private static final class Stream {
+        private final TopicPartition partition;
+        private final List<Batch> unacknowledged = new ArrayList<>();
+        private int inFlight;
+        private boolean lost;
+
+        Stream(TopicPartition partition) {
+            this.partition = partition;
+        }
+    }
 
     TransactionBatches(
             SimClient client,
@@ -75,27 +93,52 @@ final class TransactionBatches {
         waiting = all.size();
         all.forEach((partition, items) -> {
             witnesses.transactions().onSending(transaction, partition, items.size());
-            transmit(new Batch(transaction, partition, items, nextSequences.getOrDefault(partition, 0)));
+            transmit(split(transaction, partition, items));
         });
     }
 
-    private void transmit(Batch batch) {
+    private Stream split(String transaction, TopicPartition partition, List<SimTransaction.Item> items) {
+        int sequence = nextSequences.getOrDefault(partition, 0);
+        nextSequences.put(partition, sequence + items.size());
+        Stream stream = new Stream(partition);
+        int count = Math.min(items.size(), 1 + client.queue.random().nextInt(MAX_IN_FLIGHT));
+        for (int i = 0; i < count; i++) {
+            int from = items.size() * i / count;
+            int to = items.size() * (i + 1) / count;
+            stream.unacknowledged.add(new Batch(transaction, partition, items.subList(from, to), sequence + from));
+        }
+        return stream;
+    }
+
+    private void transmit(Stream stream) {
         if (stopped) {
             return;
         }
-        SimClient.Leader leader = client.leader(batch.partition);
+        SimClient.Leader leader = client.leader(stream.partition);
         if (leader == null) {
-            again(batch);
+            again(stream);
             return;
         }
-        client.<ProduceResponseData>send(
-                leader.brokerId(),
-                request(batch),
-                PRODUCE_VERSION,
-                TIMEOUT_MS,
-                response -> onResponse(
-                        batch, response.responses().get(0).partitionResponses().get(0)),
-                () -> onLost(batch));
+        stream.lost = false;
+        stream.inFlight = stream.unacknowledged.size();
+        for (Batch batch : stream.unacknowledged) {
+            client.<ProduceResponseData>send(
+                    leader.brokerId(),
+                    request(batch),
+                    PRODUCE_VERSION,
+                    TIMEOUT_MS,
+                    response -> {
+                        onResponse(
+                                stream,
+                                batch,
+                                response.responses().get(0).partitionResponses().get(0));
+                        onReturned(stream);
+                    },
+                    () -> {
+                        stream.lost = true;
+                        onReturned(stream);
+                    });
+        }
     }
 
     private ProduceRequestData request(Batch batch) {
@@ -125,17 +168,27 @@ final class TransactionBatches {
         return text == null ? null : text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private void onLost(Batch batch) {
-        if (client.queue.random().nextInt(GIVES_UP) == 0) {
+    private void onReturned(Stream stream) {
+        if (--stream.inFlight > 0) {
+            return;
+        }
+        if (stream.lost && client.queue.random().nextInt(GIVES_UP) == 0) {
             // The batch may still be written, so the sequence continues with another epoch.
             refused(Reaction.ABORT_AND_BUMP, Errors.NETWORK_EXCEPTION);
+        }
+        if (stream.unacknowledged.isEmpty()) {
+            done();
         } else {
-            again(batch);
+            again(stream);
         }
     }
 
-    private void onResponse(Batch batch, PartitionProduceResponse response) {
+    private void onResponse(Stream stream, Batch batch, PartitionProduceResponse response) {
         Errors error = Errors.forCode(response.errorCode());
+        if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && !batch.equals(stream.unacknowledged.get(0))) {
+            // A batch before it has failed.
+            return;
+        }
         Reaction reaction = TransactionErrors.ofProduce(error);
         switch (reaction) {
             case GO_ON -> {
@@ -149,10 +202,9 @@ final class TransactionBatches {
                                     batch.sequence,
                                     batch.items.size());
                 }
-                nextSequences.put(batch.partition, batch.sequence + batch.items.size());
-                done();
+                stream.unacknowledged.remove(batch);
             }
-            case RETRY -> again(batch);
+            case RETRY -> {}
             case UNEXPECTED -> witnesses.transactions().onUnexpected(client.name, "Produce", error);
             default -> {
                 client.queue.note(
@@ -165,7 +217,6 @@ final class TransactionBatches {
     private void refused(Reaction reaction, Errors error) {
         refusal = refusal == Reaction.FATAL ? refusal : reaction;
         refusedWith = error;
-        done();
     }
 
     private void done() {
@@ -180,12 +231,13 @@ final class TransactionBatches {
         }
     }
 
-    private void again(Batch batch) {
+    private void again(Stream stream) {
         if (refusal != Reaction.GO_ON) {
-            // The transaction has already failed, so this batch is not retried.
-            refused(Reaction.ABORT_AND_BUMP, refusedWith);
+            // The transaction has already failed, so these batches are not retried.
+            done();
             return;
         }
-        client.later(BACKOFF_MS, () -> client.refreshMetadata(List.of(batch.partition.topic()), () -> transmit(batch)));
+        client.later(
+                BACKOFF_MS, () -> client.refreshMetadata(List.of(stream.partition.topic()), () -> transmit(stream)));
     }
 }
