@@ -19,6 +19,7 @@ final class Faults {
     private final SimAdmin admin;
     private final EventQueue queue;
     private final SimNetwork network;
+    private final LateRequests lateRequests;
     private final Random random;
     private final List<SimBroker> brokers;
     private final List<Integer> nodes = new ArrayList<>();
@@ -37,6 +38,7 @@ final class Faults {
         this.admin = admin;
         this.queue = cluster.queue();
         this.network = cluster.network();
+        this.lateRequests = new LateRequests(network);
         this.random = queue.random();
         this.brokers = cluster.brokers();
         this.paceMs = paceMs;
@@ -46,10 +48,15 @@ final class Faults {
     }
 
     void start() {
+        lateRequests.start();
+        strikeLater();
+    }
+
+    private void strikeLater() {
         queue.afterMs(random.nextInt(2 * paceMs), "fault", () -> {
             if (!stopped) {
                 strike();
-                start();
+                strikeLater();
             }
         });
         if (powerFails) {
@@ -243,6 +250,7 @@ final class Faults {
     /** Stops injecting faults and repairs the existing ones. */
     void stop() {
         stopped = true;
+        lateRequests.stop();
         queue.note("all faults are mended");
         List<Integer> all = new ArrayList<>(nodes);
         all.add(SimZooKeeper.NODE);

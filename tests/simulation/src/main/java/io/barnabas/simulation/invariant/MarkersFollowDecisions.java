@@ -1,5 +1,6 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.common.protocol.MessageReader;
@@ -118,12 +119,27 @@ final class MarkersFollowDecisions extends Invariant {
         return state == null || state.producerId() != producerId ? null : state.producerEpoch();
     }
 
+    /** Whether the coordinator's log has an open transaction of the producer that includes the partition. */
+    boolean isOpen(long producerId, TopicPartition partition) {
+        TransactionLogValue state = states.get(ids.getOrDefault(producerId, ""));
+        return state != null
+                && state.producerId() == producerId
+                && isOpen(state)
+                && state.transactionPartitions().stream()
+                        .anyMatch(topic -> topic.topic().equals(partition.topic())
+                                && topic.partitionIds().contains(partition.partition()));
+    }
+
+    private static boolean isOpen(TransactionLogValue state) {
+        int status = state.transactionStatus();
+        return status == ONGOING || status == PREPARE_COMMIT || status == PREPARE_ABORT;
+    }
+
     /** Returns the transactional ids with an open transaction according to the coordinators' logs. */
     List<String> unfinished() {
         List<String> unfinished = new ArrayList<>();
         states.forEach((id, state) -> {
-            int status = state.transactionStatus();
-            if (status == ONGOING || status == PREPARE_COMMIT || status == PREPARE_ABORT) {
+            if (isOpen(state)) {
                 unfinished.add("the transaction of " + id + " has not ended: " + state);
             }
         });

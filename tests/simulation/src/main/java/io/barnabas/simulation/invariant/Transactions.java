@@ -24,7 +24,7 @@ public final class Transactions {
 
     /** The rules in the order of their notifications. */
     List<Invariant> invariants() {
-        return List.of(groupLives, markers, atomic);
+        return List.of(groupLives, markers, atomic, new TransactionsAreVerified(histories, markers));
     }
 
     /** How many transactions were committed. */

@@ -13,6 +13,7 @@ public final class SimConnection {
     private final SimNetwork network;
     private final SimProcess client;
     private final SimProcess server;
+    private final Reader reader;
     private final Wire there;
     private final Wire back;
     private End clientEnd;
@@ -20,10 +21,11 @@ public final class SimConnection {
     private boolean closed;
     private boolean closedAtServer;
 
-    SimConnection(SimNetwork network, SimProcess client, SimProcess server) {
+    SimConnection(SimNetwork network, SimProcess client, SimProcess server, Reader reader) {
         this.network = network;
         this.client = client;
         this.server = server;
+        this.reader = reader;
         this.there = network.wire(client.node(), server.node(), server);
         this.back = network.wire(server.node(), client.node(), client);
     }
@@ -51,7 +53,22 @@ public final class SimConnection {
     }
 
     public void toServer(String what, Frame frame) {
-        there.send(what, () -> serverEnd.onFrame(frame));
+        network.onSending(this, frame);
+        there.send(what, () -> reader.onReadable(this, () -> serverEnd.onFrame(frame)));
+    }
+
+    /** The next requests do not arrive before {@link #resume}, even if the client closes the connection. */
+    public void stall() {
+        there.stall();
+    }
+
+    public void resume() {
+        there.resume();
+    }
+
+    /** The server reads none of its connections for this many nanoseconds, and then all in one round. */
+    public void keepServerBusy(long ns) {
+        reader.keepBusy(ns);
     }
 
     public void toClient(String what, Frame frame) {
@@ -64,7 +81,7 @@ public final class SimConnection {
             closed = true;
             back.breakDown();
             network.forget(this);
-            there.send("connection closed", this::onClosedAtServer);
+            there.send("connection closed", () -> reader.onReadable(this, this::onClosedAtServer));
         }
     }
 
@@ -112,5 +129,10 @@ public final class SimConnection {
             network.queue()
                     .after(whom, network.latencyNs(from.node(), whom.node()), "connection closed", end::onClosed);
         }
+    }
+
+    @Override
+    public String toString() {
+        return "connection from " + client + " to " + server;
     }
 }

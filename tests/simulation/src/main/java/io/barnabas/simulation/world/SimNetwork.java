@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** The network between nodes. It simulates delays, one-way and two-way cuts, slow routes and broken connections. */
 public final class SimNetwork {
@@ -21,8 +22,9 @@ public final class SimNetwork {
     private final Map<Long, Integer> slowness = new HashMap<>();
     private final Set<SimConnection> connections = new LinkedHashSet<>();
     private final Set<Wire> holding = new LinkedHashSet<>();
+    private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
 
-    private record Listening(SimProcess process, Acceptor acceptor) {}
+    private record Listening(SimProcess process, Acceptor acceptor, Reader reader) {}
 
     /** Accepts connections at a node. */
     @FunctionalInterface
@@ -57,7 +59,7 @@ public final class SimNetwork {
 
     /** Accepts connections until the process ends. */
     public void listen(SimProcess process, Acceptor acceptor) {
-        Listening now = new Listening(process, acceptor);
+        Listening now = new Listening(process, acceptor, new Reader(queue, process));
         listening.put(process.node(), now);
         process.addEndListener(() -> {
             listening.remove(process.node(), now);
@@ -101,7 +103,7 @@ public final class SimNetwork {
             return;
         }
         // The kernel accepts connections even while the server is paused. The server's end runs in its own events.
-        SimConnection connection = new SimConnection(this, client, there.process());
+        SimConnection connection = new SimConnection(this, client, there.process(), there.reader());
         SimConnection.End serverEnd = there.acceptor().accept(connection);
         connection.ends(NOBODY, serverEnd);
         connections.add(connection);
@@ -121,6 +123,15 @@ public final class SimNetwork {
         @Override
         public void onClosed() {}
     };
+
+    /** Shows every request to the observer before it is sent. Replaces the previous observer. */
+    public void observeRequests(BiConsumer<SimConnection, Frame> observer) {
+        requestObserver = observer;
+    }
+
+    void onSending(SimConnection connection, Frame frame) {
+        requestObserver.accept(connection, frame);
+    }
 
     void forget(SimConnection connection) {
         connections.remove(connection);

@@ -12,6 +12,7 @@ public final class Wire {
     private final Queue<Runnable> held = new ArrayDeque<>();
     private long lastArrivalNs;
     private boolean broken;
+    private boolean stalled;
     private int generation;
 
     Wire(SimNetwork network, int from, int to, SimProcess receiver) {
@@ -32,7 +33,7 @@ public final class Wire {
                 arrival.run();
             }
         };
-        if (!held.isEmpty() || network.isCut(from, to)) {
+        if (stalled || !held.isEmpty() || network.isCut(from, to)) {
             held.add(() -> deliver(what, checked));
             network.hold(this);
         } else {
@@ -62,8 +63,20 @@ public final class Wire {
         return from == fromNode && to == toNode;
     }
 
+    /** Holds the next messages until {@link #resume}. */
+    void stall() {
+        stalled = true;
+    }
+
+    void resume() {
+        stalled = false;
+        if (!network.isCut(from, to)) {
+            release();
+        }
+    }
+
     void release() {
-        while (!held.isEmpty()) {
+        while (!stalled && !held.isEmpty()) {
             held.poll().run();
         }
     }

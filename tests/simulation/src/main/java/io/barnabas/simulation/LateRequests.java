@@ -1,0 +1,64 @@
+package io.barnabas.simulation;
+
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.Frame;
+import io.barnabas.simulation.world.SimConnection;
+import io.barnabas.simulation.world.SimNetwork;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
+ * arrives after its retry or after the end of its transaction. Chance alone would almost never choose the worst moment,
+ * so a late request arrives together with the next transaction marker, at a broker that is busy for a while.
+ */
+final class LateRequests {
+    private static final int STALLS_ONE_IN = 40;
+    private static final int MAX_STALL_MS = 6_000;
+    private static final int MAX_BUSY_NS = 400_000_000;
+
+    private final SimNetwork network;
+    private final EventQueue queue;
+    private final List<SimConnection> stalled = new ArrayList<>();
+
+    LateRequests(SimNetwork network) {
+        this.network = network;
+        this.queue = network.queue();
+    }
+
+    void start() {
+        network.observeRequests(this::onSending);
+    }
+
+    /** Stalls no more connections. The requests that are delayed already still arrive. */
+    void stop() {
+        network.observeRequests((connection, frame) -> {});
+        List.copyOf(stalled).forEach(this::resume);
+    }
+
+    private void onSending(SimConnection connection, Frame frame) {
+        if (frame.apiKey() == ApiKeys.WRITE_TXN_MARKERS.id) {
+            for (SimConnection late : List.copyOf(stalled)) {
+                if (!late.isOpen() && late.serverNode() == connection.serverNode()) {
+                    late.keepServerBusy(queue.random().nextInt(MAX_BUSY_NS));
+                    resume(late);
+                }
+            }
+        } else if (frame.apiKey() == ApiKeys.PRODUCE.id
+                && !stalled.contains(connection)
+                && queue.random().nextInt(STALLS_ONE_IN) == 0) {
+            queue.note("the " + connection + " stalls");
+            stalled.add(connection);
+            connection.stall();
+            queue.afterMs(queue.random().nextInt(MAX_STALL_MS), "end of a stall", () -> resume(connection));
+        }
+    }
+
+    private void resume(SimConnection connection) {
+        if (stalled.remove(connection)) {
+            queue.note("the requests of the " + (connection.isOpen() ? "" : "abandoned ") + connection + " go on");
+            connection.resume();
+        }
+    }
+}
