@@ -75,7 +75,7 @@ final class Faults {
 
     private void strike() {
         SimBroker broker = brokers.get(random.nextInt(brokers.size()));
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -89,6 +89,7 @@ final class Faults {
                 session(broker, "loses its connection", () -> broker.session().suspend());
             case 14 ->
                 session(broker, "loses replies", () -> broker.session().store().loseReplies(1 + random.nextInt(2)));
+            case 15 -> breakAppends(broker);
             default -> other(broker);
         }
     }
@@ -232,6 +233,12 @@ final class Faults {
         }
     }
 
+    private void breakAppends(SimBroker broker) {
+        int count = 1 + random.nextInt(3);
+        queue.note("the next " + count + " appends of broker " + broker.id() + " throw an Error");
+        broker.disk().breakAppends(count);
+    }
+
     private void failDirectory(SimBroker broker) {
         if (broker.isServing()) {
             String directory = broker.disk().directories().get(random.nextInt(2));
@@ -261,6 +268,7 @@ final class Faults {
             }
         }
         for (SimBroker broker : brokers) {
+            broker.disk().breakAppends(0);
             if (broker.isAlive() && broker.process().isPaused()) {
                 broker.process().resume(queue);
             }

@@ -6,6 +6,7 @@ import io.barnabas.simulation.client.Witnesses;
 import io.barnabas.simulation.invariant.Checker;
 import io.barnabas.simulation.invariant.ClientWitness;
 import io.barnabas.simulation.invariant.Histories;
+import io.barnabas.simulation.invariant.InvariantViolation;
 import io.barnabas.simulation.invariant.TransactionalWitness;
 import io.barnabas.simulation.invariant.Transactions;
 import io.barnabas.simulation.store.SimZooKeeper;
@@ -109,12 +110,28 @@ public final class SimulatedCluster {
 
     /** Runs the next event and checks the invariants. */
     public void step() {
-        SimProcess process = queue.step();
+        SimProcess process = runEvent();
         if (process != null && process.node() >= 0 && process.node() < brokers.size()) {
             SimBroker broker = brokers.get(process.node());
             if (broker.process() == process && process.isAlive()) {
                 checker.onStep(broker);
             }
+        }
+    }
+
+    /**
+     * An error that reaches the thread has skipped the rest of its event, such as the release of a partition. The run
+     * must end here: the next role change would wait for that partition on the only thread.
+     */
+    private SimProcess runEvent() {
+        try {
+            return queue.step();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Throwable e) {
+            InvariantViolation violation = new InvariantViolation("ErrorsAreContained", "nothing has handled " + e);
+            violation.initCause(e);
+            throw violation;
         }
     }
 

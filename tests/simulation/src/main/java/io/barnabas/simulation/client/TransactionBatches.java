@@ -189,6 +189,9 @@ final class TransactionBatches {
             // A batch before it has failed.
             return;
         }
+        if (error == Errors.UNKNOWN_SERVER_ERROR) {
+            witnesses.transactions().onAppendFailed(client.name, batch.partition);
+        }
         Reaction reaction = TransactionErrors.ofProduce(error);
         switch (reaction) {
             case GO_ON -> {

@@ -62,6 +62,7 @@ final class TransactionErrors {
                     NETWORK_EXCEPTION -> Reaction.RETRY;
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> Reaction.ABORT_AND_BUMP;
             case INVALID_TXN_STATE, TRANSACTION_ABORTABLE, INVALID_PRODUCER_ID_MAPPING -> Reaction.ABORT_AND_BUMP;
+            case UNKNOWN_SERVER_ERROR -> Reaction.ABORT_AND_BUMP;
             case PRODUCER_FENCED -> Reaction.FATAL;
             default -> Reaction.UNEXPECTED;
         };

@@ -35,6 +35,9 @@ public interface TransactionWitness {
      */
     void onCommittedFetched(TopicPartition partition, FetchResponseData.PartitionData data, Set<Long> delivered);
 
+    /** A batch was answered with UNKNOWN_SERVER_ERROR, which only a simulated {@link Error} may cause. */
+    void onAppendFailed(String client, TopicPartition partition);
+
     /** A client got an error that a real client could not handle. */
     void onUnexpected(String client, String api, Errors error);
 }

@@ -1,8 +1,11 @@
 package io.barnabas.simulation.disk;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.RegistrationMemory;
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,8 +21,10 @@ public final class SimDisk implements RegistrationMemory {
     private final List<String> directories = List.of("/d0", "/d1");
     private final Map<String, LogFiles> logs = new TreeMap<>();
     private final Set<String> failed = new HashSet<>();
+    private final Set<TopicPartition> hitByErrors = new HashSet<>();
     private final int minInSyncReplicas;
     private long rememberedEpoch = -1;
+    private int errorsToThrow;
 
     /** @param minInSyncReplicas of every topic */
     public SimDisk(int minInSyncReplicas) {
@@ -73,6 +78,33 @@ public final class SimDisk implements RegistrationMemory {
     void throwIfFailed(String directory) {
         if (failed.contains(directory)) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Log directory " + directory + " failed");
+        }
+    }
+
+    /** This many of the next appends to the clients' topics throw an {@link Error}, as if a codec could not be loaded. */
+    public void breakAppends(int count) {
+        errorsToThrow = count;
+    }
+
+    /** Whether an append to this partition has ever thrown an {@link Error}. */
+    public boolean hasThrownError(TopicPartition partition) {
+        return hitByErrors.contains(partition);
+    }
+
+    /**
+     * Spares a producer's first batch. Clients do not retry after UNKNOWN_SERVER_ERROR, and a log accepts any sequence
+     * number of an unknown producer, as Apache's does. So the next batch in flight would rightly leave a gap.
+     */
+    void throwIfAppendFails(LogFiles files, MemoryRecords records) {
+        throwIfFailed(files.directory);
+        if (errorsToThrow == 0 || InternalTopics.contains(files.topicPartition.topic())) {
+            return;
+        }
+        RecordBatch batch = records.firstBatch();
+        if (batch != null && batch.baseSequence() != 0) {
+            errorsToThrow--;
+            hitByErrors.add(files.topicPartition);
+            throw new UnsatisfiedLinkError("simulated, in an append to " + files.topicPartition);
         }
     }
 

@@ -87,7 +87,7 @@ public final class SimLog implements PartitionLog {
 
     @Override
     public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
-        disk.throwIfFailed(files.directory);
+        disk.throwIfAppendFails(files, records);
         ValidatedRecords valid =
                 validator.validate(records, ValidationConfig.DEFAULT, context.origin(), time.milliseconds());
         Optional<BatchMetadata> duplicate = producers.manager().findDuplicate(valid.batch());
@@ -112,7 +112,7 @@ public final class SimLog implements PartitionLog {
 
     @Override
     public LogAppendInfo appendAsFollower(MemoryRecords records) {
-        disk.throwIfFailed(files.directory);
+        disk.throwIfAppendFails(files, records);
         long first = -1;
         long timestamp = -1;
         for (RecordBatch batch : records.batches()) {

@@ -111,6 +111,14 @@ public final class TransactionalWitness implements TransactionWitness {
     }
 
     @Override
+    public void onAppendFailed(String client, TopicPartition partition) {
+        if (transactions.histories.brokers().stream()
+                .noneMatch(broker -> broker.disk().hasThrownError(partition))) {
+            onUnexpected(client, "Produce", Errors.UNKNOWN_SERVER_ERROR);
+        }
+    }
+
+    @Override
     public void onUnexpected(String client, String api, Errors error) {
         if (isPromised()) {
             fail("ErrorsAreUnderstood", client + " was answered " + error + " to " + api);

@@ -40,7 +40,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     private void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             queue.fail(new IllegalStateException(process + "'s " + name + " failed: " + e, e));
         }
     }
