@@ -11,15 +11,23 @@ import io.barnabas.server.security.Authorizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** A handler that alters each request before handling it. */
-record BrokenHandler(RequestHandler<ApiMessage> handler, Consumer<ApiMessage> tamper)
+/** A handler that alters each request before handling it, or never answers it. */
+record BrokenHandler(RequestHandler<ApiMessage> handler, Predicate<ApiMessage> handles)
         implements RequestHandler<ApiMessage> {
     static RequestHandlers in(RequestHandlers handlers, ApiKeys api, Consumer<ApiMessage> tamper) {
+        return onlyIf(handlers, api, request -> {
+            tamper.accept(request);
+            return true;
+        });
+    }
+
+    static RequestHandlers onlyIf(RequestHandlers handlers, ApiKeys api, Predicate<ApiMessage> handles) {
         List<RequestHandler<?>> all = new ArrayList<>();
         for (RequestHandler<?> each : handlers.all()) {
             if (each.apiKey() != ApiKeys.API_VERSIONS) {
-                all.add(each.apiKey() == api ? new BrokenHandler(handlers.forId(api.id), tamper) : each);
+                all.add(each.apiKey() == api ? new BrokenHandler(handlers.forId(api.id), handles) : each);
             }
         }
         return new RequestHandlers(all, Authorizer.ALLOW_ALL, RequestObserver.NONE);
@@ -47,8 +55,9 @@ record BrokenHandler(RequestHandler<ApiMessage> handler, Consumer<ApiMessage> ta
 
     @Override
     public void handle(RequestContext context, ApiMessage request) {
-        tamper.accept(request);
-        handler.handle(context, request);
+        if (handles.test(request)) {
+            handler.handle(context, request);
+        }
     }
 
     @Override
