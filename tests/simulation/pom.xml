@@ -17,7 +17,7 @@
 
   <properties>
     <!-- How many seeds a test run plays. -->
-    <simulation.seeds>80</simulation.seeds>
+    <simulation.seeds>200</simulation.seeds>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Runs clusters under all kinds of faults. -Dsimulation.seeds sets the number of runs. */
 class SimulationTest {
-    private static final long SEEDS = Long.getLong("simulation.seeds", 80);
+    private static final long SEEDS = Long.getLong("simulation.seeds", 200);
     private static final long OLD_PROTOCOL_SEEDS = SEEDS / 5;
 
     private static Outcome play(long seed) {
