@@ -43,6 +43,10 @@
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfork=${surefire.forkNumber}</argLine>
             <!-- The order of the file system differs between machines, and it can leave a long test to run alone at the end. -->
             <runOrder>alphabetical</runOrder>
+            <properties>
+              <!-- For ProcessLogs. -->
+              <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
+            </properties>
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
           </configuration>

@@ -36,7 +36,9 @@ public final class RunningProcess implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().putAll(environment);
         try {
-            return new RunningProcess(name, builder.start());
+            RunningProcess started = new RunningProcess(name, builder.start());
+            ProcessLogs.add(started);
+            return started;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -186,7 +188,16 @@ public final class RunningProcess implements AutoCloseable {
     }
 
     public String transcript() {
-        return "--- " + name + " stdout\n" + String.join("\n", out()) + "\n--- stderr\n" + String.join("\n", err());
+        return transcript(Integer.MAX_VALUE);
+    }
+
+    /** The last lines of each stream. */
+    String transcript(int maxLines) {
+        return "--- " + name + " stdout\n" + last(maxLines, out()) + "\n--- stderr\n" + last(maxLines, err());
+    }
+
+    private static String last(int count, List<String> lines) {
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
     }
 
     @Override

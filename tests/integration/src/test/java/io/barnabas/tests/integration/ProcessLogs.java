@@ -1,0 +1,87 @@
+package io.barnabas.tests.integration;
+
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Prints the last output of a test's processes when it fails, because CI keeps nothing but the output of the build. JUnit finds this
+ * extension as a service, so it applies to every integration test.
+ */
+public final class ProcessLogs implements InvocationInterceptor {
+    private static final int MAX_PROCESSES = 10;
+    private static final int MAX_LINES = 40;
+
+    /** The processes that run, and those that have ended during the present test. */
+    private static final Queue<RunningProcess> RECENT = new ConcurrentLinkedQueue<>();
+
+    static void add(RunningProcess process) {
+        RECENT.add(process);
+    }
+
+    @Override
+    public void interceptBeforeAllMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        run(invocation, context);
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        run(invocation, context);
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        run(invocation, context);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        run(invocation, context);
+    }
+
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) throws Throwable {
+        run(invocation, context);
+    }
+
+    private static void run(Invocation<Void> invocation, ExtensionContext context) throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (TestAbortedException skipped) {
+            throw skipped;
+        } catch (Throwable failure) {
+            System.err.println(context.getDisplayName() + " failed: " + failure);
+            ends().forEach(System.err::println);
+            throw failure;
+        } finally {
+            RECENT.removeIf(process -> !process.isAlive());
+        }
+    }
+
+    /** Servers print more than commands, so the processes with the most output come first. */
+    private static List<String> ends() {
+        record Output(int lines, String end) {}
+        return RECENT.stream()
+                .map(process -> new Output(process.out().size() + process.err().size(), process.transcript(MAX_LINES)))
+                .sorted(Comparator.comparingInt(Output::lines).reversed())
+                .limit(MAX_PROCESSES)
+                .map(Output::end)
+                .toList();
+    }
+}
