@@ -519,6 +519,38 @@
   </build>
 
   <profiles>
+    <!-- On a machine that has everything, such as CI's, a test may skip only if tests/allowed-skips.txt lists it. -->
+    <profile>
+      <id>check-skips</id>
+      <activation>
+        <property>
+          <name>env.BARNABAS_CHECK_SKIPS</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-skips</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/scripts/check-skips</executable>
+                  <arguments>
+                    <argument>${project.build.directory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       Checks of the code. They run on one JDK only, because other releases of javac have other warnings, which must not break a
       user's build.

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.AlterConfigsOptions;
@@ -263,18 +262,8 @@ abstract class AdminScenarios extends ClientLibraryFixture {
                 get(admin().describeFeatures(CallOptions.DEFAULT)).finalizedFeatures());
     }
 
-    private boolean serves(ApiKeys api) {
-        Node node = get(admin().describeCluster()).nodes().iterator().next();
-        return get(admin().describeApiVersions(List.of(node), CallOptions.DEFAULT)
-                        .get(node))
-                .versions()
-                .stream()
-                .anyMatch(version -> version.apiKey() == api.id);
-    }
-
     @Test
     void shouldTellWhichProducersAPartitionKnows() {
-        assumeTrue(serves(ApiKeys.DESCRIBE_PRODUCERS), "the broker does not serve DescribeProducers");
         TopicPartition partition = new TopicPartition(newTopic(1), 0);
         try (Producer<String, String> producer = producer(Map.of())) {
             get(producer.send(new ProducerRecord<>(partition.topic(), null, "one")));
@@ -289,7 +278,6 @@ abstract class AdminScenarios extends ClientLibraryFixture {
 
     @Test
     void shouldElectNoLeaderWhereTheRightOneLeads() {
-        assumeTrue(serves(ApiKeys.ELECT_LEADERS), "the broker does not serve ElectLeaders");
         TopicPartition partition = new TopicPartition(newTopic(1), 0);
         Optional<ApiException> outcome = get(admin().electLeaders(
                                 ElectionType.PREFERRED, List.of(partition), CallOptions.DEFAULT))

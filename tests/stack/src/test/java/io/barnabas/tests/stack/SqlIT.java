@@ -3,7 +3,6 @@ package io.barnabas.tests.stack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.Help;
@@ -40,7 +39,7 @@ class SqlIT {
                 work,
                 Map.of(),
                 List.of(Installation.HOME.resolve("bin/install-component.sh").toString(), "sql"));
-        assumeTrue(installed.awaitExit(Duration.ofMinutes(5)) == 0, "Flink cannot be installed");
+        assertEquals(0, installed.awaitExit(Duration.ofMinutes(5)), installed::transcript);
     }
 
     @Test
