@@ -52,7 +52,6 @@ class RealFaultsIT {
     }
 
     @Test
-    @Tag("rolls")
     void shouldLoseNothingWhenBrokersAreRestartedAndPaused() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 3);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
@@ -65,7 +64,6 @@ class RealFaultsIT {
     }
 
     @Test
-    @Tag("rolls")
     void shouldLoseNothingWhenTheNetworkIsCut() {
         String obstacle = NetworkNamespaces.obstacle();
         assumeTrue(obstacle.isEmpty(), "skipped: network namespaces cannot be made here (" + obstacle + ")");

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Rolls three Apache brokers to Barnabas and back, one at a time. Producers, a consumer group and transactional applications run
  * throughout.
  */
-@Tag("rolls")
 class RollingUpgradeIT {
     private static final int PARTITIONS = 6;
     private static final int PER_SECOND = 400;
@@ -38,6 +37,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest
+    @Tag("rolls")
     @ValueSource(strings = {"2.8.2", "3.6.2"})
     void shouldRollOlderReleasesToBarnabasAndBack(String release) {
         // End with our brokers, because the oldest release cannot list transactions. Skip the indexes: followers of

@@ -59,7 +59,6 @@ class ExactlyOnceIT {
     }
 
     @Test
-    @Tag("rolls")
     void shouldKeepExactlyOnceWhateverDies() {
         play((faults, random) -> {
             faults.killTransactionCoordinator();
@@ -70,7 +69,6 @@ class ExactlyOnceIT {
     }
 
     @Test
-    @Tag("rolls")
     void shouldKeepExactlyOnceWhenApplicationsDie() {
         play((faults, random) -> {
             faults.killApplication();
