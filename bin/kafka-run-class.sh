@@ -144,18 +144,49 @@ if [ -z "${KAFKA_LOG4J_OPTS-}" ]; then
   esac
   log4j_opts=("-Dlog4j.configuration=file:$base_dir/config/$log4j_file")
 fi
+if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
+  # Apache's maximum for Connect. Most workers need a tenth of it, so they begin small.
+  if [ $role = connect ]; then KAFKA_HEAP_OPTS="-Xms32M -Xmx2G"; else KAFKA_HEAP_OPTS="-Xmx256M"; fi
+fi
+
+# All options of the operator, in the order in which the JVM reads them. Our defaults must not contradict any of them.
+options=" ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $KAFKA_HEAP_OPTS ${KAFKA_JVM_PERFORMANCE_OPTS-} ${KAFKA_GC_LOG_OPTS-}"
+options+=" ${KAFKA_JMX_OPTS-} ${KAFKA_LOG4J_OPTS-} ${JAVA_DEBUG_OPTS-} ${KAFKA_OPTS-} ${jvm_args[*]} ${_JAVA_OPTIONS-} "
+options=${options//[[:space:]\"\']/ }
+# The small first heap of the start scripts would be below this minimum.
+case $options in *-XX:MinHeapSize=*) KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS/#-Xms[0-9][0-9]M /} ;; esac
+
+# True if the heap's maximum is known, and at most 2 GB.
+has_small_heap() {
+  local last='.* (-Xmx|-XX:MaxHeapSize=)([0-9]+)([kKmMgGtT]?) ' bits
+  [[ $options =~ $last ]] || return 1
+  case ${BASH_REMATCH[3]} in [kK]) bits=10 ;; [mM]) bits=20 ;; [gG]) bits=30 ;; [tT]) bits=40 ;; *) bits=0 ;; esac
+  ((10#${BASH_REMATCH[2]} << bits <= 2 << 30))
+}
+
 if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
+  # The JVM refuses to start with two collectors.
+  collector=-XX:+UseG1GC
+  named=' -XX:(\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)|-UseG1)GC '
+  [[ $options =~ $named ]] && collector=
   if [[ $role = tool || $role = sql ]]; then
     # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
     # its threads on demand. Commands end too soon to gain from a jps entry or from the optimizing compiler. Only the performance
     # tests keep that compiler.
-    KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseG1GC -XX:-UsePerfData"
+    KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData"
     case $class in *Performance) ;; *) KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:TieredStopAtLevel=1" ;; esac
   else
     # A broker has few long-lived objects (6 MB after 1 GB of traffic), so the serial collector pauses for a millisecond. It needs
-    # no threads and no memory of its own. Use -XX:+UseG1GC for a broker with a heap of gigabytes. After an OutOfMemoryError a
-    # server would answer only some requests, so it exits at once. The next start recovers the logs.
-    KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError"
+    # no threads and no memory of its own. But its pauses grow with the heap. So a large heap gets G1 with Apache's goals, and so
+    # do options that tune G1, or that are in a file and may name it.
+    expects_g1=' (@|-XX:(Flags=|VMOptionsFile=|[+-]?G1|MaxGCPauseMillis|InitiatingHeapOccupancy|ConcGCThreads|\+UseStringDedup))'
+    if [[ -n $collector && ! $options =~ $expects_g1 ]] && has_small_heap; then
+      collector=-XX:+UseSerialGC
+    else
+      collector+=" -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent"
+    fi
+    # After an OutOfMemoryError a server would answer only some requests, so it exits at once. The next start recovers the logs.
+    KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:+ExitOnOutOfMemoryError"
     # Compiling took two fifths of the CPU time until the first answer. So a method is interpreted twice as long as usual.
     # The thresholds of the optimizing compiler stay: code that waits for it collects profiles, and runs at half the speed.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier3InvocationThreshold=400 -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000"
@@ -174,10 +205,6 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   [ $role = broker ] && KAFKA_JVM_PERFORMANCE_OPTS+=" -Dio.netty.leakDetection.level=disabled"
   # Netty's events for the flight recorder make the JVM load all of the recorder when the first buffer is allocated: 0.1 s.
   KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
-fi
-if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
-  # Apache's maximum for Connect. Most workers need a tenth of it, so they begin small.
-  if [ $role = connect ]; then KAFKA_HEAP_OPTS="-Xms32M -Xmx2G"; else KAFKA_HEAP_OPTS="-Xmx256M"; fi
 fi
 
 # The class path always has the same order, because the JVM compares it with the archive's. The user's CLASSPATH comes last.
@@ -199,9 +226,13 @@ class_path+=${CLASSPATH:+:$CLASSPATH}
 # JVM continues without it. -Xlog keeps that warning and all others of the JVM off stdout. Relocation is off: it makes addresses
 # harder to guess, but copies and patches the archive at each start (50 ms and 20 MB).
 cds_opts=()
-if [ -r "$archive" ] && $fresh; then
-  cds_opts=("-XX:SharedArchiveFile=$archive" -Xshare:auto
-    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Xlog:disable -Xlog:all=error:stderr)
+own_archive=' -(Xshare:|XX:(SharedArchiveFile|ArchiveClassesAtExit|AOT))'
+if [[ $options =~ $own_archive ]]; then
+  : # The operator's options decide on class-data sharing.
+elif [ -r "$archive" ] && $fresh; then
+  cds_opts=("-XX:SharedArchiveFile=$archive" -Xshare:auto -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+  # -Xlog:disable would also end the logs that earlier options have asked for.
+  case $options in *\ -Xlog* | *\ -verbose*) ;; *) cds_opts+=(-Xlog:disable -Xlog:all=error:stderr) ;; esac
 elif [ -r "$libs/cds/$role.classlist" ] && [ -w "$libs/cds" ] && [ -z "${BARNABAS_NO_CDS-}" ]; then
   # First run with this JDK, or with these jars: make the archive in the background for the next one.
   ("$bin_dir/cds-archive.sh" "$role" "$java" "$archive" "$libs" "$sql_jars" </dev/null >/dev/null 2>&1 &)

@@ -28,17 +28,23 @@ if defined JAVA_HOME if not exist "%java%" (
 )
 
 if not defined LOG_DIR set "LOG_DIR=%base_dir%\logs"
-if not defined KAFKA_HEAP_OPTS set "KAFKA_HEAP_OPTS=-Xmx256M"
 
 rem The start scripts of the servers set this variable. All other classes are commands: they end before optimized code pays.
 set "log4j_file=tools-log4j.properties"
-set "jvm_opts=-XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1"
+set "jvm_opts=-XX:-UsePerfData -XX:TieredStopAtLevel=1"
 if defined BARNABAS_SERVER (
   set "log4j_file=log4j.properties"
-  set "jvm_opts=-XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled"
+  set "jvm_opts=-XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled"
   if not exist "%LOG_DIR%\" mkdir "%LOG_DIR%"
 )
-if not defined KAFKA_JVM_PERFORMANCE_OPTS set "KAFKA_JVM_PERFORMANCE_OPTS=%jvm_opts% -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
+
+rem The JVM refuses to start with two collectors. So the serial one is named only for our own small heaps, and only if the
+rem operator has no options. Otherwise the JVM chooses, as a rule G1.
+set "collector=-XX:+UseSerialGC"
+for %%v in (KAFKA_HEAP_OPTS KAFKA_OPTS KAFKA_JMX_OPTS KAFKA_LOG4J_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%v set "collector="
+if not defined BARNABAS_HEAP set "BARNABAS_HEAP=-Xmx256M"
+if not defined KAFKA_HEAP_OPTS set "KAFKA_HEAP_OPTS=%BARNABAS_HEAP%"
+if not defined KAFKA_JVM_PERFORMANCE_OPTS set "KAFKA_JVM_PERFORMANCE_OPTS=%collector% %jvm_opts% -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
 if not defined KAFKA_LOG4J_OPTS set KAFKA_LOG4J_OPTS="-Dlog4j.configuration=file:%base_dir%\config\%log4j_file%"
 
 rem A command does not open the port of the server beside it.

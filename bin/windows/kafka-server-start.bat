@@ -6,5 +6,5 @@ if "%~1"=="" (
 )
 setlocal
 set "BARNABAS_SERVER=broker"
-if not defined KAFKA_HEAP_OPTS set "KAFKA_HEAP_OPTS=-Xms24M -Xmx1G"
+set "BARNABAS_HEAP=-Xms24M -Xmx1G"
 "%~dp0kafka-run-class.bat" kafka.Kafka %*

@@ -6,5 +6,5 @@ if "%~1"=="" (
 )
 setlocal
 set "BARNABAS_SERVER=zookeeper"
-if not defined KAFKA_HEAP_OPTS set "KAFKA_HEAP_OPTS=-Xms16M -Xmx256M"
+set "BARNABAS_HEAP=-Xms16M -Xmx256M"
 "%~dp0kafka-run-class.bat" io.barnabas.coordination.zookeeper.QuorumPeerMain %*

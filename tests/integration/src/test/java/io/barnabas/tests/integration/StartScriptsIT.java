@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command line that the start scripts build from the environment, also after container images have edited them. */
 class StartScriptsIT {
@@ -182,5 +183,47 @@ class StartScriptsIT {
         List<String> arguments = commandLine(Map.of(), script("kafka-run-class.sh"), name, "--help");
 
         assertEquals(List.of(expected, "--help"), arguments.subList(arguments.size() - 2, arguments.size()));
+    }
+
+    private static List<String> collectors(List<String> arguments) {
+        return arguments.stream()
+                .filter(argument -> argument.matches("-XX:\\+Use\\w+GC"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_HEAP_OPTS", "KAFKA_OPTS", "KAFKA_JMX_OPTS", "KAFKA_LOG4J_OPTS", "EXTRA_ARGS"})
+    void shouldUseOnlyTheCollectorOfTheOperator(String variable) {
+        List<String> arguments = startedBroker(Map.of(variable, "-Xmx1g -XX:+UseZGC"));
+
+        assertEquals(List.of("-XX:+UseZGC"), collectors(arguments));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void shouldAddNoCollectorToTheOneThatTheJvmReadsItself(String variable) {
+        Map<String, String> environment = Map.of(variable, "-XX:+UseParallelGC");
+
+        assertEquals(List.of(), collectors(startedBroker(environment)));
+        assertEquals(List.of(), collectors(commandLine(environment, script("kafka-topics.sh"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KAFKA_OPTS, -Da=b, Serial",
+        "KAFKA_HEAP_OPTS, -Xmx2048m, Serial",
+        "KAFKA_HEAP_OPTS, -Xmx2049m, G1",
+        "KAFKA_HEAP_OPTS, -Xmx6G -Xms6G, G1",
+        "KAFKA_HEAP_OPTS, -XX:MaxRAMPercentage=75, G1",
+        "KAFKA_OPTS, -XX:MaxHeapSize=6442450944, G1",
+        "JAVA_TOOL_OPTIONS, -Xmx6g, Serial",
+        "_JAVA_OPTIONS, -Xmx6g, G1",
+        "KAFKA_OPTS, -XX:G1HeapRegionSize=16M, G1",
+        "KAFKA_OPTS, @jvm.options, G1",
+    })
+    void shouldChooseTheCollectorByTheHeapAndItsTuning(String variable, String options, String collector) {
+        List<String> arguments = startedBroker(Map.of(variable, options));
+
+        assertEquals(List.of("-XX:+Use" + collector + "GC"), collectors(arguments));
     }
 }
