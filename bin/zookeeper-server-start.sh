@@ -6,8 +6,8 @@ if [ $# -lt 1 ]; then
 fi
 if [ "x$KAFKA_HEAP_OPTS" = "x" ]; then
     export KAFKA_HEAP_OPTS="-Xmx512M -Xms512M"
-    # Apache's line, with a smaller default if the line is unchanged. See kafka-server-start.sh.
-    case $KAFKA_HEAP_OPTS in -Xmx[5]12M\ -Xms[5]12M) KAFKA_HEAP_OPTS="-Xms16M -Xmx256M" ;; esac
+    # Apache's line, with a smaller first heap if the line is unchanged. See kafka-server-start.sh.
+    case $KAFKA_HEAP_OPTS in -Xmx[5]12M\ -Xms[5]12M) KAFKA_HEAP_OPTS="-Xms16M -Xmx512M" ;; esac
 fi
 EXTRA_ARGS=${EXTRA_ARGS-'-name zookeeper -loggc'}
 [ "$1" = -daemon ] && { EXTRA_ARGS="-daemon $EXTRA_ARGS"; shift; }

@@ -1,4 +1,4 @@
 @echo off
 setlocal
-if not defined KAFKA_HEAP_OPTS set "KAFKA_HEAP_OPTS=-Xmx512M"
+set "BARNABAS_HEAP=-Xmx512M"
 "%~dp0kafka-run-class.bat" io.barnabas.tools.load.ProducerPerformance %*

@@ -6,5 +6,5 @@ if "%~1"=="" (
 )
 setlocal
 set "BARNABAS_SERVER=zookeeper"
-set "BARNABAS_HEAP=-Xms16M -Xmx256M"
+set "BARNABAS_HEAP=-Xms16M -Xmx512M"
 "%~dp0kafka-run-class.bat" io.barnabas.coordination.zookeeper.QuorumPeerMain %*

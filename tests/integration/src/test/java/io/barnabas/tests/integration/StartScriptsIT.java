@@ -226,4 +226,20 @@ class StartScriptsIT {
 
         assertEquals(List.of("-XX:+Use" + collector + "GC"), collectors(arguments));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "zookeeper-server-start.sh",
+                "kafka-console-consumer.sh",
+                "kafka-console-producer.sh",
+                "kafka-streams-application-reset.sh",
+                "kafka-verifiable-consumer.sh",
+                "kafka-verifiable-producer.sh"
+            })
+    void shouldAllowAsMuchHeapAsApachesScript(String name) {
+        List<String> arguments = commandLine(Map.of(), script(name), "argument");
+
+        assertTrue(arguments.contains("-Xmx512M"), arguments::toString);
+    }
 }
