@@ -41,7 +41,8 @@ done
 jvm_args=()
 while :; do
   case ${1-} in
-    -cp | -classpath | --class-path | -p | --module-path | --add-*[!=]) jvm_args+=("$1" "${2-}"); shift 2 || shift ;;
+    --*=* | @*) jvm_args+=("$1"); shift ;;
+    -cp | -classpath | --class-path | -p | --module-path | --add-*) jvm_args+=("$1" "${2-}"); shift 2 || shift ;;
     -*) jvm_args+=("$1"); shift ;;
     *) break ;;
   esac
@@ -248,7 +249,8 @@ gc_opts=()
 if $log_gc && [ -z "${KAFKA_GC_LOG_OPTS-}" ]; then
   gc_opts=("-Xlog:gc*:file=$LOG_DIR/$name-gc.log:time,tags:filecount=10,filesize=100M")
 fi
-$log_gc || KAFKA_GC_LOG_OPTS=
+# A tool would rotate the log of the server from which it inherits this variable.
+if [[ $role = tool || $role = sql ]] && ! $log_gc; then KAFKA_GC_LOG_OPTS=; fi
 [ $role = tool ] || [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null
 
 jmx_opts=${KAFKA_JMX_OPTS-}

@@ -1,6 +1,30 @@
 #!/usr/bin/env bash
 # Stops every broker on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
+key=
+for argument in "$@"; do
+  case $argument in
+    --node-id=?*) key='(node|broker)\.id' wanted=${argument#*=} ;;
+    # As in Apache's script, an id takes precedence.
+    --process-role=?*) [ -n "$key" ] || key='process\.roles' wanted=${argument#*=} ;;
+    # A mistyped selection must not stop all brokers. Other words are ignored: many service files pass server.properties.
+    --*) echo "USAGE: $0 [--node-id=ID | --process-role=ROLE]" >&2; exit 1 ;;
+  esac
+done
+
+# setting PID: the value of the key in the broker's file, or in its last --override.
+setting() {
+  local words file
+  read -ra words <<< "$(ps -ww -o args= -p "$1" | sed 's/.* kafka\.Kafka //')"
+  file=${words[0]}
+  [[ $file = /* || ! -d /proc/$1/cwd ]] || file=/proc/$1/cwd/$file
+  { cat "$file"; echo; printf '%s\n' "${words[@]#--override=}"; } |
+    sed -nE "s/^[[:space:]]*${key}[[:space:]]*[=:][[:space:]]*//p" | tail -n 1 | tr -d '[:space:]'
+}
+
 pids=$(ps ax | grep ' kafka\.Kafka ' | grep java | grep -v grep | awk '{print $1}')
+if [ -n "$key" ]; then
+  pids=$(for pid in $pids; do [ "$(setting "$pid")" != "$wanted" ] || echo "$pid"; done)
+fi
 if [ -z "$pids" ]; then
   echo "No kafka server to stop"
   exit 1

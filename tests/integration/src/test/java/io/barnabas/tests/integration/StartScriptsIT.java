@@ -242,4 +242,50 @@ class StartScriptsIT {
 
         assertTrue(arguments.contains("-Xmx512M"), arguments::toString);
     }
+
+    @Test
+    void shouldFindTheClassAfterAnyOptionOfExtraArgs() {
+        String extra = "@jvm.options --add-opens=java.base/java.lang=ALL-UNNAMED";
+
+        List<String> arguments = startedBroker(Map.of("EXTRA_ARGS", extra));
+
+        assertTrue(arguments.contains("-XX:+ExitOnOutOfMemoryError"), "a server's options: " + arguments);
+    }
+
+    @Test
+    void shouldPassTheGcLogOptionsToAServerWithoutLoggc() {
+        List<String> arguments = startedBroker(Map.of("EXTRA_ARGS", "-name k", "KAFKA_GC_LOG_OPTS", "-Xlog:gc"));
+
+        assertTrue(arguments.contains("-Xlog:gc"), arguments::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--node-id=1, 101",
+        "--node-id=12, 102",
+        "--node-id=2, ''",
+        "--process-role=controller, ''",
+        "--node-id, ''"
+    })
+    void shouldStopOnlyTheBrokerThatWasNamed(String argument, String signalled) {
+        // Given: an invented list of processes, and a kill that only prints
+        Installation.write(work.resolve("1.properties"), "#broker.id=2", "broker.id = 1");
+        Installation.write(work.resolve("2.properties"), "node.id=2");
+        Path functions = Installation.write(
+                work.resolve("functions"),
+                "ps() { case $* in",
+                "  ax) printf '%s java kafka.Kafka x\\n' 101 102 ;;",
+                "  *101) echo java kafka.Kafka " + work + "/1.properties ;;",
+                "  *102) echo java kafka.Kafka " + work + "/2.properties --override node.id=12 ;;",
+                "esac; }",
+                "kill() { shift 2; echo \"$@\" >&2; }");
+
+        // When
+        RunningProcess stop =
+                Installation.start(work, Map.of("BASH_ENV", functions.toString()), "kafka-server-stop.sh", argument);
+
+        // Then
+        assertEquals(signalled.isEmpty() ? 1 : 0, stop.awaitExit(LIMIT), stop.transcript());
+        assertTrue(signalled.isEmpty() || stop.err().equals(List.of(signalled)), stop.transcript());
+    }
 }
