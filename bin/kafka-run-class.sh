@@ -264,6 +264,21 @@ elif [ -n "${JMX_PORT-}" ]; then
   case $jmx_opts in *"$jmx.rmi.port="*) ;; *) jmx_opts+=" $jmx.rmi.port=$JMX_PORT" ;; esac
 fi
 
+# Tools also inherit the broker's exporter agent (JAR=[HOST:]PORT:FILE) or JMX port in other variables. They run without an option
+# whose port is in use.
+if [[ $role = tool || $role = sql ]]; then
+  opens_port='^(-javaagent:[^=]*=((.*):)?|-Dcom\.sun\.management\.jmxremote\.port=)([0-9]+)(:|$)'
+  for variable in KAFKA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+    for option in ${!variable-}; do
+      [[ $option =~ $opens_port ]] || continue
+      host=${BASH_REMATCH[3]//[\[\]]/}
+      if { true <> "/dev/tcp/${host:-127.0.0.1}/${BASH_REMATCH[4]}"; } 2> /dev/null; then
+        printf -v "$variable" %s "${!variable/"$option"/}"
+      fi
+    done
+  done
+fi
+
 if [ -n "${KAFKA_DEBUG-}" ]; then
   : "${JAVA_DEBUG_OPTS:=-agentlib:jdwp=transport=dt_socket,server=y,suspend=${DEBUG_SUSPEND_FLAG:-n},address=${JAVA_DEBUG_PORT:-5005}}"
   echo "Enabling Java debug options: $JAVA_DEBUG_OPTS"

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -287,5 +289,28 @@ class StartScriptsIT {
         // Then
         assertEquals(signalled.isEmpty() ? 1 : 0, stop.awaitExit(LIMIT), stop.transcript());
         assertTrue(signalled.isEmpty() || stop.err().equals(List.of(signalled)), stop.transcript());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-javaagent:/opt/exporter.jar=PORT:/opt/kafka.yml",
+                "-javaagent:/opt/exporter.jar=127.0.0.1:PORT:/opt/kafka.yml",
+                "-Dcom.sun.management.jmxremote.port=PORT"
+            })
+    void shouldRunAToolWithoutAnOptionWhosePortIsInUse(String template) throws IOException {
+        try (ServerSocket taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
+            // Given
+            String ofBroker = template.replace("PORT", "" + taken.getLocalPort());
+            String ofTool = template.replace("PORT", "" + Ports.free());
+
+            // When
+            List<String> arguments =
+                    commandLine(Map.of("KAFKA_OPTS", ofBroker + " " + ofTool), script("kafka-topics.sh"));
+
+            // Then
+            assertFalse(arguments.contains(ofBroker), arguments::toString);
+            assertTrue(arguments.contains(ofTool), arguments::toString);
+        }
     }
 }
