@@ -246,12 +246,21 @@ elif [[ $role = connect || $role = sql ]] && [ -z "${BARNABAS_NO_CDS-}" ] && mkd
 fi
 
 gc_opts=()
+gc_log=$LOG_DIR/$name-gc.log
 if $log_gc && [ -z "${KAFKA_GC_LOG_OPTS-}" ]; then
-  gc_opts=("-Xlog:gc*:file=$LOG_DIR/$name-gc.log:time,tags:filecount=10,filesize=100M")
+  gc_opts=("-Xlog:gc*:file=$gc_log:time,tags:filecount=10,filesize=100M")
 fi
 # A tool would rotate the log of the server from which it inherits this variable.
 if [[ $role = tool || $role = sql ]] && ! $log_gc; then KAFKA_GC_LOG_OPTS=; fi
-[ $role = tool ] || [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null
+if [ $role != tool ] || $daemon || $log_gc; then [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null; fi
+
+# The JVM would blame its -Xlog option, and with -daemon nobody would see the failure.
+cannot_write() {
+  echo "Cannot write $1. Set LOG_DIR to a folder that this user may write, or change the owner." >&2
+  exit 1
+}
+[[ ${#gc_opts[@]} = 0 || -w $gc_log || (-d $LOG_DIR && -w $LOG_DIR) ]] || cannot_write "$gc_log"
+! $daemon || { true >> "$LOG_DIR/$name.out"; } 2> /dev/null || cannot_write "$LOG_DIR/$name.out"
 
 jmx_opts=${KAFKA_JMX_OPTS-}
 if [ $role = tool ]; then
@@ -295,7 +304,6 @@ set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS "${cds_opts[@]}" "${gc_opts[
   "${jvm_args[@]}" "$class" "$@"
 
 if $daemon; then
-  [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR"
   nohup "$java" "$@" > "$LOG_DIR/$name.out" 2>&1 < /dev/null &
 else
   exec "$java" "$@"

@@ -313,4 +313,20 @@ class StartScriptsIT {
             assertTrue(arguments.contains(ofTool), arguments::toString);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-loggc", "-daemon"})
+    void shouldNameTheLogDirThatCannotBeWritten(String extra) {
+        // Given: not even root can create a folder in a file
+        Path logs = Installation.write(work.resolve("file")).resolve("logs");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", jdk.toString(), "BARNABAS_NO_CDS", "1", "LOG_DIR", logs.toString(), "EXTRA_ARGS", extra);
+
+        // When
+        RunningProcess start = Installation.start(work, environment, "kafka-server-start.sh", CONFIG);
+
+        // Then
+        assertEquals(1, start.awaitExit(LIMIT), start.transcript());
+        assertTrue(start.said("Cannot write " + logs) && start.said("Set LOG_DIR"), start.transcript());
+    }
 }
