@@ -256,13 +256,14 @@ final class BrokerRules {
 
     private static void throwIfMechanismMissing(KafkaConfig config) {
         String mechanism = config.getString("sasl.mechanism.inter.broker.protocol");
-        List<String> enabled = config.getList("sasl.enabled.mechanisms");
+        String listener = config.listeners().interBrokerListenerName();
+        List<?> enabled = (List<?>) new ListenerSettings(config, listener).value("sasl.enabled.mechanisms");
         if (config.listeners().interBrokerSecurityProtocol().usesSasl() && !enabled.contains(mechanism)) {
             throw invalid(
                     "sasl.mechanism.inter.broker.protocol",
                     mechanism,
-                    "brokers that use SASL among themselves need one of sasl.enabled.mechanisms, "
-                            + String.join(",", enabled));
+                    "brokers that use SASL among themselves need one of sasl.enabled.mechanisms of the listener "
+                            + listener + ", " + enabled);
         }
     }
 

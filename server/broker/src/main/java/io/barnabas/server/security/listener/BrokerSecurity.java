@@ -159,7 +159,7 @@ public final class BrokerSecurity {
                         ? new SaslServerFactory(settings, new BrokerLogins(config, listener.name()), accounts).create()
                         : null,
                 new LoginLimits(
-                        config.getInt("sasl.server.max.receive.size"),
+                        (Integer) settings.value("sasl.server.max.receive.size"),
                         config.getInt("connection.failed.authentication.delay.ms")));
     }
 

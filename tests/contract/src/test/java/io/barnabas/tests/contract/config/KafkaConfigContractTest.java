@@ -69,6 +69,12 @@ class KafkaConfigContractTest {
                         + "sasl.enabled.mechanisms=PLAIN",
                 "listeners=SASL_PLAINTEXT://:9093;security.inter.broker.protocol=SASL_PLAINTEXT;"
                         + "sasl.enabled.mechanisms=PLAIN;sasl.mechanism.inter.broker.protocol=PLAIN",
+                "listeners=SASL_PLAINTEXT://:9093;security.inter.broker.protocol=SASL_PLAINTEXT;"
+                        + "listener.name.sasl_plaintext.sasl.enabled.mechanisms=PLAIN;"
+                        + "sasl.mechanism.inter.broker.protocol=PLAIN",
+                "listeners=SASL_PLAINTEXT://:9093;security.inter.broker.protocol=SASL_PLAINTEXT;"
+                        + "listener.name.sasl_plaintext.sasl.enabled.mechanisms=SCRAM-SHA-256;"
+                        + "sasl.enabled.mechanisms=PLAIN;sasl.mechanism.inter.broker.protocol=PLAIN",
                 "advertised.listeners=PLAINTEXT://0.0.0.0:9092",
                 "advertised.listeners=PLAINTEXT://example.com:19092",
                 "advertised.listeners=SSL://example.com:9092",
