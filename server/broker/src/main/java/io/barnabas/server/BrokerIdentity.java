@@ -1,9 +1,12 @@
 package io.barnabas.server;
 
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint.KRaftException;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +21,23 @@ final class BrokerIdentity {
     private static final int GENERATED = -1;
 
     private final Map<Path, Optional<MetaProperties>> remembered = new HashMap<>();
+    private final Map<Path, IOException> unreadable = new HashMap<>();
 
-    /** Reads {@code meta.properties} of each directory that exists. */
+    /**
+     * Reads {@code meta.properties} of each directory that exists.
+     *
+     * @throws StartupException if one belongs to a KRaft cluster, or none can be read
+     */
     static BrokerIdentity remembered(List<Path> logDirs) {
         BrokerIdentity identity = new BrokerIdentity();
         for (Path dir : logDirs) {
             try {
-                identity.remembered.put(dir, new BrokerMetadataCheckpoint(dir).read());
+                identity.remembered.put(dir.toAbsolutePath(), new BrokerMetadataCheckpoint(dir).read());
             } catch (IOException e) {
-                throw new StartupException(e.getMessage(), e);
+                identity.unreadable.put(dir.toAbsolutePath(), e);
+                if (e instanceof KRaftException || identity.unreadable.size() == logDirs.size()) {
+                    throw new StartupException("Cannot use the log directory " + dir + ": " + e.getMessage(), e);
+                }
             }
         }
         return identity;
@@ -70,17 +81,31 @@ final class BrokerIdentity {
         return id == GENERATED ? generate.getAsInt() : id;
     }
 
-    /** Writes {@code meta.properties} where there is none yet. The directories exist and are locked by now. */
-    void remember(int brokerId, String clusterId) {
-        remembered.forEach((dir, meta) -> {
-            if (meta.isEmpty()) {
+    /**
+     * Writes {@code meta.properties} where there is none yet. A directory in which the file cannot be read or written goes
+     * offline. Call when the directories are locked, and before logs are loaded.
+     *
+     * @throws StartupException if no directory is left
+     */
+    void remember(int brokerId, String clusterId, Collection<LogDir> dirs) {
+        for (LogDir dir : dirs) {
+            IOException failure = unreadable.get(dir.path());
+            if (failure == null
+                    && !dir.isOffline()
+                    && remembered.get(dir.path()).isEmpty()) {
                 try {
-                    new BrokerMetadataCheckpoint(dir).write(MetaProperties.of(brokerId, clusterId));
+                    new BrokerMetadataCheckpoint(dir.path()).write(MetaProperties.of(brokerId, clusterId));
                 } catch (IOException e) {
-                    throw new StartupException(
-                            "Cannot write " + dir.resolve(BrokerMetadataCheckpoint.NAME) + ": " + e, e);
+                    failure = e;
                 }
             }
-        });
+            if (failure != null) {
+                String what = "Cannot use " + dir.path().resolve(BrokerMetadataCheckpoint.NAME);
+                dir.takeOffline(what, failure);
+                if (dirs.stream().allMatch(LogDir::isOffline)) {
+                    throw new StartupException(what + ": " + failure, failure);
+                }
+            }
+        }
     }
 }

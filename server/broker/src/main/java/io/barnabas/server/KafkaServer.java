@@ -127,8 +127,7 @@ public final class KafkaServer {
             id = "[KafkaServer id=" + brokerId + "] ";
             brokerConfigs = BrokerCoordination.withStoredOverrides(config, brokerId, coordination.configStore());
             config = brokerConfigs.effective();
-            TopicOverrides overrides = loadLogs();
-            identity.remember(brokerId, clusterId);
+            TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
             serve(brokerId, clusterId, overrides);
         } catch (CoordinationException e) {
             throw new StartupException(e.getMessage(), e);
@@ -143,12 +142,13 @@ public final class KafkaServer {
         LOG.info("{}started", id);
     }
 
-    private TopicOverrides loadLogs() throws IOException {
+    private TopicOverrides loadLogs(BrokerIdentity identity, int brokerId, String clusterId) throws IOException {
         TopicOverrides overrides = new TopicOverrides(
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config), defaults, threads.scheduler(), time);
         logManager.lockLogDirs();
+        identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
         overrides.start(
                 (topic, configs) -> threads.scheduler().execute(() -> logManager.updateTopicConfig(topic, configs)));

@@ -127,12 +127,19 @@ public final class LogDir implements AutoCloseable {
             return full(what, cause);
         }
         // An interrupt closes the channel that the thread uses. The disk is not at fault.
-        if (!(cause instanceof ClosedByInterruptException) && offline.compareAndSet(false, true)) {
+        if (!(cause instanceof ClosedByInterruptException)) {
+            takeOffline(what, cause);
+        }
+        return new ApiException(Errors.KAFKA_STORAGE_ERROR, what + " in dir " + path, cause);
+    }
+
+    /** Stops using the directory until the next start, even if the disk is only full. */
+    public void takeOffline(String what, IOException cause) {
+        if (offline.compareAndSet(false, true)) {
             LOG.error("{}; log directory {} is taken offline: {}", what, path, cause.toString());
             LOG.debug("Stack trace of the failure in log directory {}", path, cause);
             onFailure.accept(this);
         }
-        return new ApiException(Errors.KAFKA_STORAGE_ERROR, what + " in dir " + path, cause);
     }
 
     /** Releases {@code .lock}. */

@@ -12,6 +12,15 @@ import java.util.Properties;
 public final class BrokerMetadataCheckpoint {
     public static final String NAME = "meta.properties";
 
+    /** The directory belongs to a KRaft cluster. */
+    public static final class KRaftException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        KRaftException(String message) {
+            super(message);
+        }
+    }
+
     private final AtomicFile file;
 
     public BrokerMetadataCheckpoint(Path directory) {
@@ -21,7 +30,8 @@ public final class BrokerMetadataCheckpoint {
     /**
      * The content; empty if there is no file.
      *
-     * @throws IOException if the file is unreadable, invalid, or was written in KRaft mode; the message says what to do
+     * @throws KRaftException if it was written in KRaft mode; the message says what to do
+     * @throws IOException if the file is unreadable or invalid
      */
     public Optional<MetaProperties> read() throws IOException {
         String content = file.read();
@@ -36,7 +46,7 @@ public final class BrokerMetadataCheckpoint {
         }
         String version = properties.getProperty("version", "").trim();
         if (version.equals("1")) {
-            throw new IOException(file.file() + " has version=1: the directory was formatted for a KRaft cluster, "
+            throw new KRaftException(file.file() + " has version=1: the directory was formatted for a KRaft cluster, "
                     + "and this broker works with ZooKeeper. Set log.dirs to another directory, or remove the "
                     + "directory if its data is no longer needed.");
         }

@@ -1,0 +1,43 @@
+package io.barnabas.tests.integration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a broker does with log directories that it cannot use. */
+class LogDirsAtStartIT {
+    @TempDir
+    Path work;
+
+    @Test
+    void shouldStartWithTheDirectoriesThatWork() throws IOException {
+        // Given: failures that also stop root, who ignores permissions
+        Path noFolder = Installation.write(work.resolve("no-folder"));
+        Path unreadable = work.resolve("unreadable");
+        Files.createDirectories(unreadable.resolve("meta.properties"));
+        Path unwritable = work.resolve("unwritable");
+        Files.createDirectories(unwritable.resolve("meta.properties.tmp/in-the-way"));
+        Path good = work.resolve("good");
+
+        // When
+        try (LocalCluster cluster =
+                LocalCluster.started(work, "log.dirs=" + noFolder + "," + unreadable + "," + unwritable + "," + good)) {
+            RunningProcess create = cluster.tool("kafka-topics.sh", "--create", "--topic", "t", "--partitions", "3");
+
+            // Then
+            assertEquals(0, create.awaitExit(LocalCluster.START_LIMIT), create.transcript());
+            Await.until(
+                    "all partitions are in the good directory",
+                    LocalCluster.START_LIMIT,
+                    () -> Stream.of("t-0", "t-1", "t-2").allMatch(name -> Files.exists(good.resolve(name))),
+                    cluster.broker()::transcript);
+            assertTrue(Files.exists(good.resolve("meta.properties")));
+        }
+    }
+}
