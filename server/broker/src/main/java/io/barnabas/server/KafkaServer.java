@@ -14,6 +14,7 @@ import io.barnabas.server.network.NettyBrokerLinks;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
 import io.barnabas.server.replica.LogManagerLogs;
+import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.server.schema.SchemaRegistry;
 import io.barnabas.server.security.Authorizer;
@@ -147,11 +148,12 @@ public final class KafkaServer {
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config), defaults, threads.scheduler(), time);
+        overrides.start(
+                (topic, configs) -> threads.scheduler().execute(() -> logManager.updateTopicConfig(topic, configs)));
+        TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
         logManager.lockLogDirs();
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
-        overrides.start(
-                (topic, configs) -> threads.scheduler().execute(() -> logManager.updateTopicConfig(topic, configs)));
         logManager.setLogDirFailureListener(this::onLogDirFailure);
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);

@@ -33,13 +33,8 @@ final class ConfigAdvice {
             List.of("listener.name.", "config.providers", "authorizer.", "metrics.context.");
 
     /** Keys of features that this release does not have. */
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
-            "early.start.listeners",
-            "kafka.metrics.reporters",
-            "metric.reporters",
-            "remote.log.storage.system.enable",
-            "security.providers",
-            "zookeeper.metadata.migration.enable");
+    private static final Set<String> WITHOUT_EFFECT =
+            Set.of("early.start.listeners", "kafka.metrics.reporters", "metric.reporters", "security.providers");
 
     /** Plugins that protect something, and what each would do if this release could load it. */
     private static final Map<String, String> GUARDS = Map.of(
@@ -148,11 +143,22 @@ final class ConfigAdvice {
     }
 
     /**
-     * Returns reasons not to start: settings that require a protection which this release does not have. Starting without it
-     * would allow access that the operator meant to deny.
+     * Returns reasons not to start: settings that require something which this release does not have. Starting without it
+     * would lose data, or allow access that the operator meant to deny.
      */
     static List<String> refusals(KafkaConfig config) {
         List<String> refusals = new ArrayList<>();
+        if (config.getBoolean("remote.log.storage.system.enable")) {
+            refusals.add(
+                    "remote.log.storage.system.enable=true asks for tiered storage, which this release does not have."
+                            + " As a leader, this broker would make the cluster delete its remote segments. Keep Apache Kafka on"
+                            + " all brokers while a topic has remote.storage.enable=true.");
+        }
+        if (config.getBoolean("zookeeper.metadata.migration.enable")) {
+            refusals.add("zookeeper.metadata.migration.enable=true asks for a migration to KRaft, in which this release"
+                    + " cannot take part. The KRaft controller would wait for this broker for ever. Run Apache Kafka on"
+                    + " all brokers to migrate.");
+        }
         String authorizer = config.getString("authorizer.class.name");
         if (!authorizer.isEmpty()) {
             authorizer(config, authorizer, refusals);

@@ -41,6 +41,12 @@ public final class LogManagerLogs implements PartitionLogs {
 
     @Override
     public PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew) {
+        // A log that was open before its topic became tiered knows its true start.
+        if (TieredTopics.isTiered(overrides.apply(topicPartition.topic()))
+                && logManager.getLog(topicPartition).isEmpty()) {
+            // This error makes the controller treat the replica as offline.
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, TieredTopics.refusal(topicPartition.topic()));
+        }
         Optional<Uuid> id = topicId.equals(Uuid.ZERO_UUID) ? Optional.empty() : Optional.of(topicId);
         return logManager.getOrCreateLog(topicPartition, id, isNew);
     }

@@ -122,4 +122,18 @@ class ConfigAdviceTest {
         String builtIn = "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
         assertEquals(List.of(), config("principal.builder.class=" + builtIn).refusals());
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "remote.log.storage.system.enable=true",
+                "zookeeper.metadata.migration.enable=true;broker.id=1;controller.quorum.voters=9@h:1;"
+                        + "controller.listener.names=C;listener.security.protocol.map=C:PLAINTEXT,PLAINTEXT:PLAINTEXT"
+            })
+    void shouldRefuseAFeatureWhoseAbsenceHarmsTheCluster(String settings) {
+        List<String> refusals = config(settings).refusals();
+
+        assertEquals(1, refusals.size());
+        assertTrue(refusals.get(0).startsWith(settings.split(";")[0] + " asks for "), refusals.get(0));
+    }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,31 @@ class LogDirsAtStartIT {
                     () -> Stream.of("t-0", "t-1", "t-2").allMatch(name -> Files.exists(good.resolve(name))),
                     cluster.broker()::transcript);
             assertTrue(Files.exists(good.resolve("meta.properties")));
+        }
+    }
+
+    @Test
+    void shouldLeaveTheFilesOfATieredTopicAlone() throws IOException {
+        try (LocalCluster cluster = new LocalCluster(work)) {
+            // Given: what a broker of Apache Kafka leaves behind
+            cluster.startZooKeeper();
+            String settings = "{\"version\":1,\"config\":{\"remote.storage.enable\":\"true\"}}";
+            Installation.runWithInput(
+                    work,
+                    "create /config\ncreate /config/topics\ncreate /config/topics/t " + settings + "\n",
+                    "zookeeper-shell.sh",
+                    cluster.zooKeeperAddress());
+            Path partition = Files.createDirectories(cluster.dataDir().resolve("t-0"));
+
+            // When
+            RunningProcess broker = cluster.launchBroker();
+
+            // Then
+            assertEquals(1, broker.awaitExit(LocalCluster.START_LIMIT), broker.transcript());
+            assertTrue(broker.said("The topic t has remote.storage.enable=true"), broker.transcript());
+            try (Stream<Path> files = Files.walk(cluster.dataDir())) {
+                assertEquals(List.of(cluster.dataDir(), partition), files.toList());
+            }
         }
     }
 }

@@ -47,8 +47,8 @@ public final class BrokerMetadataCheckpoint {
         String version = properties.getProperty("version", "").trim();
         if (version.equals("1")) {
             throw new KRaftException(file.file() + " has version=1: the directory was formatted for a KRaft cluster, "
-                    + "and this broker works with ZooKeeper. Set log.dirs to another directory, or remove the "
-                    + "directory if its data is no longer needed.");
+                    + "and this broker works with ZooKeeper. Keep Apache Kafka on this broker: its data cannot be "
+                    + "taken over. For a new cluster, set log.dirs to another directory.");
         }
         if (!version.equals("0")) {
             throw new IOException(file.file() + " has version=" + version + ", but only version 0 is known. "

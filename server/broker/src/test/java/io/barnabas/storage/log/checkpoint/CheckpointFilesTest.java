@@ -84,6 +84,7 @@ class CheckpointFilesTest {
         // Then
         assertTrue(
                 refused.getMessage().contains("KRaft") && refused.getMessage().contains("log.dirs"));
+        assertTrue(refused.getMessage().contains("Keep Apache Kafka"), refused.getMessage());
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.barnabas.server.replica;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps topics with tiered storage (KIP-405) off this broker. It would take its first local segment for the start of the log
+ * and pass that offset on as a leader. Apache's brokers would then delete all remote segments.
+ */
+public final class TieredTopics {
+    private TieredTopics() {}
+
+    /** @param overrides the settings of one topic */
+    static boolean isTiered(Map<String, String> overrides) {
+        String value = overrides.get(LogConfigKeys.REMOTE_STORAGE_ENABLE);
+        return value != null && Boolean.parseBoolean(value.trim());
+    }
+
+    static String refusal(String topic) {
+        return "The topic " + topic
+                + " has remote.storage.enable=true, and this release has no tiered storage. Serving it"
+                + " would make the cluster delete its remote segments. Keep its replicas on brokers of Apache Kafka.";
+    }
+
+    /**
+     * Checks the log directories without changing them. Skips those that cannot be listed.
+     *
+     * @throws IOException if one has a partition of a tiered topic
+     */
+    public static void throwIfStoredIn(List<Path> logDirs, TopicOverrides overrides) throws IOException {
+        for (Path dir : logDirs) {
+            String[] names = dir.toFile().list();
+            for (String name : names == null ? new String[0] : names) {
+                // A replica that was moved away may still wait for its deletion, under a longer name.
+                Optional<TopicPartition> partition = LogFileNames.partition(name)
+                        .filter(each -> LogFileNames.directoryName(each).equals(name));
+                if (partition.isPresent()
+                        && isTiered(overrides.apply(partition.get().topic()))) {
+                    throw new IOException("Cannot load " + dir.resolve(name) + ". "
+                            + refusal(partition.get().topic()));
+                }
+            }
+        }
+    }
+}
