@@ -32,7 +32,8 @@ groups:
         annotations:
           summary: "Partitions without a leader: {{ $value }}"
           description: >-
-            Clients cannot write to them or read them. Start the brokers that are down. To list the partitions:
+            Clients cannot write to them or read them. Start the brokers that are down, with their data. An empty broker
+            can become the leader, and the other replicas then delete their records (docs/storage.md). To list the partitions:
             bin/kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions
 
       - alert: KafkaUnderMinIsr
@@ -78,7 +79,9 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Log directories of {{ $labels.instance }} that have failed: {{ $value }}"
-          description: "logs/server.log names the directory and the error. Replace the disk, then restart the broker."
+          description: >-
+            logs/server.log names the directory and the error. Repair the disk, then restart the broker. Replace it only
+            while all partitions have a leader: otherwise the other replicas can lose their records (docs/storage.md).
 
       - alert: KafkaDiskFull
         expr: kafka_log_directory_refuses_writes > 0
@@ -87,7 +90,7 @@ groups:
           summary: "{{ $labels.instance }} refuses writes to {{ $labels.logDirectory }}"
           description: >-
             The disk is full or has failed. When there is free space again, the broker accepts writes by itself. To delete
-            the records of a large topic after one day: bin/kafka-configs.sh --bootstrap-server HOST:9092
+            the records of a large topic after one day, read or not: bin/kafka-configs.sh --bootstrap-server HOST:9092
             --entity-type topics --entity-name TOPIC --alter --add-config retention.ms=86400000
 
       - alert: KafkaDiskAlmostFull

@@ -99,8 +99,9 @@ final class MetadataStep implements Step {
 
         void advise(List<String> advice) {
             if (!leaderless.isEmpty()) {
-                advice.add(counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
-                        + "): all brokers with a replica of it in sync are down. Start them.");
+                advice.add(
+                        counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
+                                + "): all brokers with a replica of it in sync are down. Start them with their data: an empty broker can make the other replicas delete their records.");
             }
             if (!lagging.isEmpty()) {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("

@@ -50,6 +50,7 @@ public final class PartitionSurvey {
         private int replicas;
         private int leaders;
         private int outOfSync;
+        private int withoutLeader;
 
         /** Partitions of which it has a replica. */
         public int replicas() {
@@ -64,6 +65,11 @@ public final class PartitionSurvey {
         /** Replicas that are not complete. */
         public int outOfSync() {
             return outOfSync;
+        }
+
+        /** Replicas of partitions that have no leader. An empty replica in place of one of them can be elected. */
+        public int withoutLeader() {
+            return withoutLeader;
         }
     }
 
@@ -99,11 +105,12 @@ public final class PartitionSurvey {
             load.replicas++;
             if (!partition.isr().contains(replica)) {
                 load.outOfSync++;
-                isCatchingUp |= isAlive(replica);
+                isCatchingUp |= isAlive(replica) && !partition.offlineReplicas().contains(replica);
             }
         }
         if (!isAlive(partition.leader())) {
             withoutLeader.add(name);
+            partition.replicas().forEach(replica -> load(replica).withoutLeader++);
             return;
         }
         load(partition.leader()).leaders++;
@@ -143,7 +150,7 @@ public final class PartitionSurvey {
         return incomplete;
     }
 
-    /** Those of them that have such a replica on a live broker. */
+    /** Those of them that have such a replica on a live broker and a working disk. */
     public Kind catchingUp() {
         return catchingUp;
     }

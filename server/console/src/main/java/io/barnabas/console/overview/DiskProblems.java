@@ -1,6 +1,7 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.console.cluster.Disks.Disk;
+import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
@@ -13,7 +14,7 @@ final class DiskProblems {
     private DiskProblems() {}
 
     /** @param disks by broker */
-    static List<Problem> find(Map<Integer, List<Disk>> disks, Commands commands) {
+    static List<Problem> find(Map<Integer, List<Disk>> disks, PartitionSurvey survey, Commands commands) {
         List<Problem> problems = new ArrayList<>();
         disks.forEach((broker, all) -> {
             for (Disk disk : all) {
@@ -22,8 +23,10 @@ final class DiskProblems {
                             true,
                             "Broker " + broker + " has lost the disk of " + disk.path(),
                             "The broker could not read or write the folder and does not use it any more. The reason is in its"
-                                    + " logs/server.log. Repair or replace the disk, and restart the broker on its machine:",
-                            "bin/kafka-server-stop.sh; bin/kafka-server-start.sh -daemon config/server.properties"));
+                                    + " logs/server.log. "
+                                    + repair(survey.loads().get(broker).withoutLeader())
+                                    + " Then stop the broker, wait until its process has ended, and start it on its machine:",
+                            "bin/kafka-server-start.sh -daemon config/server.properties"));
                 } else if (disk.isNearlyFull()) {
                     problems.add(new Problem(
                             false,
@@ -32,7 +35,8 @@ final class DiskProblems {
                                     + " are free for "
                                     + disk.path()
                                     + ". The broker refuses new messages when it is full. Add a disk, or keep the messages of"
-                                    + " large topics for a shorter time, for example for one day:",
+                                    + " large topics for a shorter time. This command deletes messages after one day, even if"
+                                    + " no consumer has read them:",
                             commands.of(
                                     "kafka-configs",
                                     "--alter --entity-type topics --entity-name TOPIC --add-config"
@@ -41,5 +45,13 @@ final class DiskProblems {
             }
         });
         return problems;
+    }
+
+    private static String repair(int withoutLeader) {
+        return withoutLeader == 0
+                ? "Repair or replace the disk."
+                : "Do not restart the broker with an empty disk yet. "
+                        + PartitionProblems.costOfEmptyReplicas(withoutLeader)
+                        + " Repair the disk with its data if you can.";
     }
 }

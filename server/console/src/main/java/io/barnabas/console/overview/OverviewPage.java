@@ -111,7 +111,8 @@ public final class OverviewPage implements Page {
                     true,
                     "This broker has no connection to ZooKeeper",
                     "Clients can still read and write. The cluster replaces the broker if this lasts longer than"
-                            + " zookeeper.session.timeout.ms. If ZooKeeper does not run, start it on its machine:",
+                            + " zookeeper.session.timeout.ms. If ZooKeeper does not run, start it on its machine, with the"
+                            + " settings and the data that it had:",
                     "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
         }
         problems.addAll(PartitionProblems.find(
@@ -120,7 +121,7 @@ public final class OverviewPage implements Page {
                 commands,
                 topic -> user.maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
                 this::minInSync));
-        problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), commands));
+        problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
         problems.addAll(GroupProblems.find(
                 history.graph(
                         Measure.GROUP_LAG,

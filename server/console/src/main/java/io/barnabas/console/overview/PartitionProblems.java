@@ -63,7 +63,8 @@ final class PartitionProblems {
                     true,
                     "The cluster has no controller",
                     "Topics cannot be changed, and partitions get no new leaders. A broker becomes the controller as soon as"
-                            + " it reaches ZooKeeper. Check that ZooKeeper runs. This command starts it on its machine:",
+                            + " it reaches ZooKeeper. Check that ZooKeeper runs. If not, start it on its machine, with the"
+                            + " settings and the data that it had:",
                     "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
         }
     }
@@ -75,7 +76,7 @@ final class PartitionProblems {
         }
         String title = partitions(lost.count()) + " without a leader";
         String explanation = "Clients cannot read or write " + names(lost.named(), lost.count())
-                + ". The brokers with all their messages do not run. Start these brokers.";
+                + ". The brokers with all their messages do not run, or their disks have failed. Start these brokers with their data.";
         TopicPartition replaceable = lost.named().stream()
                 .filter(partition -> isVisible.test(partition.topic()) && hasLiveReplica(partition))
                 .findFirst()
@@ -90,8 +91,9 @@ final class PartitionProblems {
             problems.add(new Problem(
                     true,
                     title,
-                    explanation + " Only if they are lost for ever, elect another replica. The newest messages of the"
-                            + " partition are lost then:",
+                    explanation
+                            + " Only if the data is lost for ever, elect another replica. The first one that runs is"
+                            + " elected, even if it is empty, and all messages that it does not have are lost:",
                     commands.of(
                             "kafka-leader-election",
                             "--election-type unclean --topic " + replaceable.topic() + " --partition "
@@ -101,7 +103,9 @@ final class PartitionProblems {
 
     private boolean hasLiveReplica(TopicPartition partition) {
         UpdateMetadataPartitionState state = metadata.partition(partition.topic(), partition.partition());
-        return state.replicas().stream().anyMatch(metadata.brokers()::containsKey);
+        return state.replicas().stream()
+                .anyMatch(id -> metadata.brokers().containsKey(id)
+                        && !state.offlineReplicas().contains(id));
     }
 
     private void addRefusedWrites(ToIntFunction<String> minInSync) {
@@ -126,8 +130,8 @@ final class PartitionProblems {
                     true,
                     partitions(refusing.size()) + " with too few replicas in sync",
                     "Producers with acks=all cannot write to " + names(refusing, refusing.size())
-                            + ", because fewer replicas are in sync than min.insync.replicas. Start the missing brokers."
-                            + " This command lists them:",
+                            + ", because fewer replicas are in sync than min.insync.replicas. Start brokers that do not"
+                            + " run, and wait until their replicas have caught up. This command lists the partitions:",
                     commands.of("kafka-topics", "--describe --under-min-isr-partitions")));
         }
     }
@@ -135,16 +139,26 @@ final class PartitionProblems {
     private void addStoppedBrokers() {
         survey.loads().forEach((id, load) -> {
             if (!metadata.brokers().containsKey(id)) {
+                String advice = load.withoutLeader() == 0
+                        ? "If the machine is lost, start a new broker with broker.id=" + id
+                                + ": it copies the messages from the others."
+                        : "Do not start an empty broker with its id yet. " + costOfEmptyReplicas(load.withoutLeader());
                 problems.add(new Problem(
                         false,
                         "Broker " + id + " is not running",
                         "It has a replica of " + partitions(load.replicas())
-                                + ". They tolerate fewer failures until it is back. Start it on its machine. If the machine is"
-                                + " lost, start a new broker with broker.id=" + id
-                                + ": it copies the messages from the others.",
+                                + ". They tolerate fewer failures until it is back. " + advice
+                                + " To start it on its machine, with its data:",
                         "bin/kafka-server-start.sh -daemon config/server.properties"));
             }
         });
+    }
+
+    /** Explains why a broker must not return without its data while some of its partitions have no leader. */
+    static String costOfEmptyReplicas(int withoutLeader) {
+        return "It can become the leader of " + partitions(withoutLeader) + " without a leader, and the other replicas"
+                + " then delete all their messages. If its data is lost, start the other brokers and elect their replicas"
+                + " first. Partitions without another replica will be empty.";
     }
 
     private void addReplicasThatCatchUp() {

@@ -1,6 +1,7 @@
 package io.barnabas.console.overview;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.cluster.FakeMetadata;
@@ -87,5 +88,33 @@ class PartitionProblemsTest {
         FakeMetadata metadata = new FakeMetadata(3, 1, 2).with("orders", 0, 1, List.of(2, 1), List.of(2, 1));
         assertEquals(
                 List.of("The cluster has no controller", "The brokers have uneven work"), titles(find(metadata, 1)));
+    }
+
+    @Test
+    void shouldAdviseAnEmptyBrokerOnlyIfAllItsPartitionsHaveALeader() {
+        FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, 1, List.of(1, 3), List.of(1));
+        assertTrue(find(metadata, 1).get(0).explanation().contains("start a new broker with broker.id=3"));
+
+        String advice = find(metadata.with("orders", 1, -1, List.of(3, 1), List.of(3)), 1)
+                .get(1)
+                .explanation();
+
+        assertFalse(advice.contains("start a new broker"), advice);
+        assertTrue(advice.contains("Do not start an empty broker"), advice);
+        assertTrue(advice.contains("leader of 1 partition without a leader"), advice);
+    }
+
+    @Test
+    void shouldNotCountOnAReplicaWhoseDiskHasFailed() {
+        FakeMetadata metadata = new FakeMetadata(1, 1, 2)
+                .with("orders", 0, -1, List.of(1), List.of(1))
+                .with("orders", 1, 2, List.of(2, 1), List.of(2));
+        metadata.image().partition("orders", 0).setOfflineReplicas(List.of(1));
+        metadata.image().partition("orders", 1).setOfflineReplicas(List.of(1));
+
+        List<Problem> problems = find(metadata, 1);
+
+        assertEquals(List.of("1 partition without a leader"), titles(problems), "it does not catch up");
+        assertFalse(problems.get(0).command().contains("unclean"), "it cannot be elected");
     }
 }
