@@ -103,7 +103,9 @@ public final class ConsoleListener implements HttpListener {
         sites.put(
                 "/metrics",
                 (request, reply) -> access.checkDescribe(
-                        request, user -> reply.accept(metrics.response(request.isTrue("partitions"))), reply));
+                        request,
+                        user -> metrics.response(request.isTrue("partitions")).thenAccept(reply),
+                        reply));
     }
 
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -16,12 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the lag of consumer groups up to date on a thread of its own, so that readers never wait. The thread exists only while
+ * Keeps the lag of consumer groups up to date on a thread of its own, so that only the first reader waits. The thread exists only while
  * there are readers. Thread-safe.
  */
 public final class GroupLag implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLag.class);
     private static final long PAUSE_MS = 10_000;
+    /** A leader that does not answer must not make the scrape fail. Prometheus waits 10 s by default. */
+    private static final long FIRST_READ_TIMEOUT_MS = 3_000;
     /** More than the longest usual pause between two scrapes. */
     private static final long READER_GONE_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -29,7 +32,7 @@ public final class GroupLag implements AutoCloseable {
     private final Function<Collection<TopicPartition>, Map<TopicPartition, Long>> ends;
     private final Time time;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile List<ConsumerGroup> latest = List.of();
+    private CompletableFuture<List<ConsumerGroup>> latest = CompletableFuture.completedFuture(List.of());
     private long lastReadNs;
     private boolean running;
 
@@ -46,11 +49,16 @@ public final class GroupLag implements AutoCloseable {
         this.time = time;
     }
 
-    /** The groups of some seconds ago. There are none for the first reader after a while. */
-    public synchronized List<ConsumerGroup> latest() {
+    /**
+     * The groups of some seconds ago. For the first reader after a while, the future completes when they have been read, or
+     * without groups after {@value #FIRST_READ_TIMEOUT_MS} ms. It never fails.
+     */
+    public synchronized CompletableFuture<List<ConsumerGroup>> latest() {
         lastReadNs = time.nanoseconds();
         if (!running && closed.getCount() > 0) {
             running = true;
+            latest = new CompletableFuture<>();
+            latest.completeOnTimeout(List.of(), FIRST_READ_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             Thread thread = new Thread(this::run, "consumer-group-lag");
             thread.setDaemon(true);
             thread.start();
@@ -71,7 +79,7 @@ public final class GroupLag implements AutoCloseable {
     private synchronized boolean hasReader() {
         running = time.nanoseconds() - lastReadNs < READER_GONE_NS;
         if (!running) {
-            latest = List.of();
+            latest = CompletableFuture.completedFuture(List.of());
         }
         return running;
     }
@@ -83,18 +91,28 @@ public final class GroupLag implements AutoCloseable {
             Set<TopicPartition> partitions = new HashSet<>();
             committed.forEach(group -> group.offsets().forEach(offset -> partitions.add(offset.partition())));
             Map<TopicPartition, Long> endOffsets = ends.apply(partitions);
-            latest = committed.stream()
+            publish(committed.stream()
                     .map(group -> new ConsumerGroup(
                             group.id(),
                             group.members(),
                             group.offsets().stream()
                                     .map(offset -> offset.withEnd(endOffsets.get(offset.partition())))
                                     .toList()))
-                    .toList();
+                    .toList());
         } catch (RuntimeException | Error e) {
-            latest = List.of();
+            publish(List.of());
             LOG.warn("The lag of consumer groups cannot be read. Trying again in {} ms", PAUSE_MS, Failures.triage(e));
         }
+    }
+
+    private void publish(List<ConsumerGroup> read) {
+        CompletableFuture<List<ConsumerGroup>> awaited;
+        synchronized (this) {
+            awaited = latest;
+            latest = CompletableFuture.completedFuture(read);
+        }
+        // Outside the lock, because this runs the code of the readers.
+        awaited.complete(read);
     }
 
     /** Ends the thread. */

@@ -7,8 +7,9 @@ import io.barnabas.server.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
-/** The response to a scrape. It reads what is in memory and waits for nothing. */
+/** The response to a scrape. It reads what is in memory, and never blocks. The first one completes when the groups have been read. */
 public final class MetricsPage {
     private final BrokerView broker;
     private final GroupLag groups;
@@ -19,17 +20,19 @@ public final class MetricsPage {
     }
 
     /** @param allPartitions whether to show the series of all partitions, however many there are */
-    public Response response(boolean allPartitions) {
+    public CompletableFuture<Response> response(boolean allPartitions) {
         MetadataImage metadata = broker.broker().metadataCache().image();
         List<Family<?>> families = new ArrayList<>(RegistryFamilies.of(broker.metrics(), allPartitions));
         families.addAll(
                 PartitionFamilies.of(broker.broker().replicaManager()::forEachPartition, metadata, allPartitions));
-        families.addAll(GroupFamilies.of(groups.latest()));
         families.addAll(BrokerFamilies.ofCluster(metadata, broker.brokerId()));
         families.addAll(BrokerFamilies.ofDisks(broker.logDirs()));
         families.addAll(
                 BrokerFamilies.ofCertificates(broker.config().listeners().listeners(), broker.security()));
         families.addAll(ProcessFamilies.all());
-        return new Response(200, MetricsText.CONTENT_TYPE, Map.of(), new MetricsText(families));
+        return groups.latest().thenApply(latest -> {
+            families.addAll(GroupFamilies.of(latest));
+            return new Response(200, MetricsText.CONTENT_TYPE, Map.of(), new MetricsText(families));
+        });
     }
 }

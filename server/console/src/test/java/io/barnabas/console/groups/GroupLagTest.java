@@ -6,6 +6,8 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class GroupLagTest {
@@ -37,7 +39,7 @@ class GroupLagTest {
     void shouldCompareCommittedOffsetsWithTheEndsOfPartitions() {
         lag.refresh();
         lag.close();
-        assertEquals(List.of(group(0, 50, GroupOffset.UNKNOWN)), lag.latest());
+        assertEquals(List.of(group(0, 50, GroupOffset.UNKNOWN)), lag.latest().join());
     }
 
     @Test
@@ -51,6 +53,24 @@ class GroupLagTest {
         lag.close();
 
         // Then
-        assertEquals(List.of(), lag.latest());
+        assertEquals(List.of(), lag.latest().join());
+    }
+
+    @Test
+    void shouldGiveTheFirstReaderTheGroups() {
+        try (lag) {
+            assertEquals(
+                    List.of(group(0, 50, GroupOffset.UNKNOWN)), lag.latest().join());
+        }
+    }
+
+    @Test
+    void shouldAnswerTheFirstReaderWhileALeaderIsSilent() throws Exception {
+        CompletableFuture<Map<TopicPartition, Long>> ends = new CompletableFuture<>();
+        try (GroupLag waiting = new GroupLag(this::groups, partitions -> ends.join(), Time.SYSTEM)) {
+            assertEquals(List.of(), waiting.latest().get(1, TimeUnit.MINUTES));
+        } finally {
+            ends.complete(Map.of());
+        }
     }
 }
