@@ -10,10 +10,12 @@ public final class MutationQuota implements MeasuredQuota {
     private final ClientLimits limits = new ClientLimits();
     private final LongSupplier clockMs;
     private final TrackedUsage<Client, TokenBucket> buckets;
+    private final AverageDelays delays;
 
     /** @param clockMs monotonic time in milliseconds */
     MutationQuota(QuotaWindows windows, LongSupplier clockMs) {
         this.clockMs = clockMs;
+        this.delays = new AverageDelays(clockMs.getAsLong());
         this.buckets = new TrackedUsage<>(
                 () -> new TokenBucket(windows.totalMs() / 1000.0), windows.totalMs(), clockMs.getAsLong());
     }
@@ -48,10 +50,13 @@ public final class MutationQuota implements MeasuredQuota {
         synchronized (bucket) {
             double available = bucket.available(limit.perSecond(), nowMs);
             if (strict && available < 0) {
-                return new Admission(false, delayMs(available, limit));
+                return new Admission(false, delays.record(limit.sharedBy(), delayMs(available, limit), nowMs));
             }
             bucket.take(partitions);
-            return strict ? Admission.FREE : new Admission(true, delayMs(available - partitions, limit));
+            return strict
+                    ? Admission.FREE
+                    : new Admission(
+                            true, delays.record(limit.sharedBy(), delayMs(available - partitions, limit), nowMs));
         }
     }
 
@@ -75,6 +80,11 @@ public final class MutationQuota implements MeasuredQuota {
         synchronized (bucket) {
             return bucket.available(limit.perSecond(), clockMs.getAsLong());
         }
+    }
+
+    /** The average delay of these clients' throttled requests in the last minute, milliseconds. */
+    double averageDelayMs(Client client) {
+        return delays.averageMs(client, clockMs.getAsLong());
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class QuotaMetrics {
                 quotas.mutations(),
                 client -> Map.of(
                         "tokens", () -> quotas.mutations().available(client),
-                        "throttle-time", () -> (double) quotas.mutations().delayMs(client)));
+                        "throttle-time", () -> quotas.mutations().averageDelayMs(client)));
         updateConnections(current);
         Set<MetricName> gone = new HashSet<>(shown);
         gone.removeAll(current);
@@ -88,7 +88,7 @@ public final class QuotaMetrics {
     }
 
     private static Map<String, Gauge> rate(String name, RateQuota quota, Client client) {
-        return Map.of(name, () -> quota.rate(client), "throttle-time", () -> (double) quota.delayMs(client));
+        return Map.of(name, () -> quota.rate(client), "throttle-time", () -> quota.averageDelayMs(client));
     }
 
     private void updateConnections(Set<MetricName> current) {

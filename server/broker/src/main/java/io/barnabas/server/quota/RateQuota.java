@@ -15,6 +15,7 @@ public final class RateQuota implements MeasuredQuota {
     private final long maxDelayMs;
     private final LongSupplier clockMs;
     private final TrackedUsage<Client, SlidingRate> usages;
+    private final AverageDelays delays;
 
     /**
      * @param maxDelayMs the longest delay, {@link Delay#UNBOUNDED} if there is none
@@ -24,6 +25,7 @@ public final class RateQuota implements MeasuredQuota {
         this.windows = windows;
         this.maxDelayMs = maxDelayMs;
         this.clockMs = clockMs;
+        this.delays = new AverageDelays(clockMs.getAsLong());
         this.usages = new TrackedUsage<>(
                 () -> new SlidingRate(windows.count(), windows.lengthMs(), SlidingRate.Span.ALL_WINDOWS),
                 windows.totalMs(),
@@ -54,7 +56,7 @@ public final class RateQuota implements MeasuredQuota {
         SlidingRate usage = usageOf(limit.sharedBy(), nowMs);
         synchronized (usage) {
             usage.record(amount, nowMs);
-            return delayMs(usage, limit, nowMs);
+            return delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
         }
     }
 
@@ -72,7 +74,7 @@ public final class RateQuota implements MeasuredQuota {
         synchronized (usage) {
             boolean isFirst = usage.sum(nowMs) == 0;
             usage.record(amount, nowMs);
-            int delayMs = delayMs(usage, limit, nowMs);
+            int delayMs = delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
             boolean granted = delayMs == 0 || isFirst;
             if (!granted) {
                 usage.record(-amount, nowMs);
@@ -108,6 +110,11 @@ public final class RateQuota implements MeasuredQuota {
         synchronized (usage) {
             return usage.rate(clockMs.getAsLong());
         }
+    }
+
+    /** The average delay of these clients' throttled requests in the last minute, milliseconds. */
+    double averageDelayMs(Client client) {
+        return delays.averageMs(client, clockMs.getAsLong());
     }
 
     @Override

@@ -12,10 +12,12 @@ import io.barnabas.metadata.ConfigEntity;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class QuotaMetricsTest {
-    private final ClientQuotas quotas = new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, new ManualTime());
+    private final ManualTime time = new ManualTime();
+    private final ClientQuotas quotas = new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, time);
     private final Metrics metrics = new Metrics();
     private final QuotaMetrics quotaMetrics = new QuotaMetrics(metrics, quotas);
 
@@ -62,6 +64,27 @@ class QuotaMetricsTest {
         // Then
         assertNull(metrics.get(alice));
         assertEquals(0.0, value(name("Produce"), "queue-size"));
+    }
+
+    @Test
+    void shouldShowTheAverageDelayOfThrottledRequests() {
+        // Given
+        set("clients/app", Map.of("producer_byte_rate", "1000", "controller_mutation_rate", "1"));
+        assertEquals(0, quotas.produce().record("", "app", 10_000));
+        assertEquals(2_000, quotas.produce().record("", "app", 2_000));
+        assertEquals(6_000, quotas.produce().record("", "app", 4_000));
+        assertEquals(3_000, quotas.mutations().admit("", "app", 14, false).delayMs());
+        quotaMetrics.update();
+        MetricName produce = name("Produce").with("client-id", "app");
+
+        // When the delays are over
+        time.pass(20, TimeUnit.SECONDS);
+
+        // Then
+        assertEquals(4_000.0, value(produce, "throttle-time"));
+        assertEquals(3_000.0, value(name("ControllerMutation").with("client-id", "app"), "throttle-time"));
+        time.pass(40, TimeUnit.SECONDS);
+        assertEquals(0.0, value(produce, "throttle-time"));
     }
 
     @Test
