@@ -18,8 +18,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Makes the values that this broker counts readable, if the command line or the configuration asks for it. */
+/** Makes the values that this broker counts readable, if the configuration asks for it or something uses JMX. */
 final class Monitoring {
+    /** About the time that a monitor needs to attach and connect. */
+    private static final long JMX_CHECK_MS = 250;
+
     private final boolean mayUseJmx;
     private final long startTimeMs = Time.SYSTEM.milliseconds();
     private final Metrics metrics = new Metrics();
@@ -62,35 +65,56 @@ final class Monitoring {
     void start(BrokerView broker, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
         boolean wantsHttp =
                 !broker.config().getString(BarnabasConfigs.HTTP_LISTENER).isEmpty();
-        if (mayUseJmx && JmxReporter.isWanted()) {
-            jmx = new JmxReporter(metrics, broker.broker().replicaManager()::forEachPartition, scheduler);
-        }
-        if (jmx != null || wantsHttp) {
-            scheduler.execute(() -> {
-                server.register(
-                        broker.brokerId(),
-                        clusterId,
-                        startTimeMs,
-                        broker.broker().replicaManager()::forEachPartition);
-                show(broker.broker(), sockets, scheduler);
-                if (wantsHttp) {
-                    http = HttpListeners.start(broker);
-                }
-            });
+        boolean wantsJmx = mayUseJmx && JmxReporter.isWanted();
+        Runnable register = () -> register(broker, clusterId, sockets, scheduler);
+        scheduler.execute(() -> {
+            if (wantsJmx || wantsHttp) {
+                register.run();
+            }
+            if (wantsJmx) {
+                startJmx(broker.broker(), scheduler);
+            } else if (mayUseJmx) {
+                awaitJmx(scheduler, () -> {
+                    if (!wantsHttp) {
+                        register.run();
+                    }
+                    startJmx(broker.broker(), scheduler);
+                });
+            }
+            if (wantsHttp) {
+                http = HttpListeners.start(broker);
+            }
+        });
+    }
+
+    /** Polls, because the JVM does not announce that a monitor has attached. */
+    private static void awaitJmx(ScheduledExecutorService scheduler, Runnable start) {
+        if (JmxReporter.isServerRunning()) {
+            start.run();
+        } else if (!scheduler.isShutdown()) {
+            scheduler.schedule(() -> awaitJmx(scheduler, start), JMX_CHECK_MS, TimeUnit.MILLISECONDS);
         }
     }
 
+    private void startJmx(Broker broker, ScheduledExecutorService scheduler) {
+        jmx = new JmxReporter(
+                metrics,
+                broker.replicaManager()::forEachPartition,
+                (task, delayNs) -> scheduler.schedule(task, delayNs, TimeUnit.NANOSECONDS),
+                System::nanoTime);
+        // The values of partitions are not in the registry. The controller sends metadata after it has assigned them.
+        broker.metadataCache().addListener(jmx::requestRefresh);
+        jmx.start();
+    }
+
     /** Registers the values that are only calculated for a reader, and updates all values from then on. */
-    private void show(Broker broker, SocketServer sockets, ScheduledExecutorService scheduler) {
+    private void register(BrokerView view, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
+        Broker broker = view.broker();
+        server.register(view.brokerId(), clusterId, startTimeMs, broker.replicaManager()::forEachPartition);
         requests.registerAll();
         sockets.metrics().register(metrics);
         QuotaMetrics quotas = new QuotaMetrics(metrics, broker.handlers().quotas());
-        if (jmx != null) {
-            // The values of partitions are not in the registry. The controller sends metadata after it has assigned
-            // them.
-            broker.metadataCache().addListener(jmx::requestRefresh);
-            jmx.start();
-        }
+        metrics.catchUp(TimeUnit.MILLISECONDS.toSeconds(Time.SYSTEM.milliseconds() - startTimeMs) / Meter.TICK_S);
         Runnable tick = () -> {
             sockets.metrics().update();
             quotas.update();

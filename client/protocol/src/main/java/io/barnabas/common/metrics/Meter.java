@@ -91,11 +91,16 @@ public final class Meter implements Metric {
 
     /** Updates the rates. Called every {@value #TICK_S} seconds. */
     void tick() {
+        tick(1);
+    }
+
+    /** Updates the rates after several periods of {@value #TICK_S} seconds. */
+    void tick(long periods) {
         long now = count();
-        double rate = (now - lastCount) / tickLength;
+        double rate = (now - lastCount) / (periods * tickLength);
         boolean first = ticks == 0;
         lastCount = now;
-        ticks++;
+        ticks += periods;
         rate1 = first ? rate : rate1 + WEIGHT_1 * (rate - rate1);
         rate5 = first ? rate : rate5 + WEIGHT_5 * (rate - rate5);
         rate15 = first ? rate : rate15 + WEIGHT_15 * (rate - rate15);

@@ -117,6 +117,24 @@ public final class Metrics {
         attributes.forEach(Metrics::tick);
     }
 
+    /**
+     * Starts the rates at their average so far. Otherwise a late first {@link #tick} would count all earlier events as those of its
+     * period.
+     *
+     * @param missedTicks the number of periods for which events have been counted; nothing happens below 1
+     */
+    public void catchUp(long missedTicks) {
+        Consumer<Metric> catchUp = metric -> {
+            Metric counted = metric instanceof Timer timer ? timer.calls() : metric;
+            // A meter without events may have been created just now.
+            if (missedTicks > 0 && counted instanceof Meter meter && meter.count() > 0) {
+                meter.tick(missedTicks);
+            }
+        };
+        metrics.values().forEach(catchUp);
+        attributes.forEach(catchUp);
+    }
+
     private static void tick(Metric metric) {
         if (metric instanceof Meter meter) {
             meter.tick();

@@ -51,4 +51,24 @@ class MeterTest {
         assertEquals(0.25, meter.rate(1));
         assertEquals(0.25, meter.meanRate());
     }
+
+    @Test
+    void shouldSpreadEarlierEventsOverTheTicksThatWereMissed() {
+        // Given
+        Metrics late = new Metrics();
+        Meter old = late.meter(MetricName.of("kafka.test", "Late", "Old"), "events");
+        Meter young = late.meter(MetricName.of("kafka.test", "Late", "Young"), "events");
+        old.mark(5_000);
+
+        // When
+        late.catchUp(100);
+        old.mark(50);
+        young.mark(50);
+        late.tick();
+
+        // Then
+        assertEquals(10, old.rate(1));
+        assertEquals(10, old.meanRate());
+        assertEquals(10, young.rate(1));
+    }
 }

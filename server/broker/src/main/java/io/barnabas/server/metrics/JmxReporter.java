@@ -16,14 +16,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,26 +36,38 @@ import org.slf4j.LoggerFactory;
  */
 public final class JmxReporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxReporter.class);
+    /** A refresh is followed by a pause of this many times its duration. So refreshes take a tenth of the executor's time at most. */
+    private static final int PAUSE_FACTOR = 9;
+
     private static final Pattern PLAIN = Pattern.compile("[\\w-%. \t]*");
 
     private final Metrics metrics;
     private final Consumer<Consumer<Partition>> partitions;
-    private final Executor executor;
+    private final ObjLongConsumer<Runnable> executor;
+    private final LongSupplier clockNs;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final Map<MetricName, Metric> shown = new HashMap<>();
     private final Map<TopicPartition, Partition> shownPartitions = new HashMap<>();
     private final Set<NamedGauge> shownOfSources = new HashSet<>();
+    private long pauseEndNs;
 
     /**
      * @param metrics the values to show
      * @param partitions visits each partition of this broker
-     * @param executor runs one task at a time
+     * @param executor runs one task at a time, after a delay in nanoseconds
+     * @param clockNs monotonic time in nanoseconds
      */
-    public JmxReporter(Metrics metrics, Consumer<Consumer<Partition>> partitions, Executor executor) {
+    public JmxReporter(
+            Metrics metrics,
+            Consumer<Consumer<Partition>> partitions,
+            ObjLongConsumer<Runnable> executor,
+            LongSupplier clockNs) {
         this.metrics = metrics;
         this.partitions = partitions;
         this.executor = executor;
+        this.clockNs = clockNs;
+        this.pauseEndNs = clockNs.getAsLong();
     }
 
     /** Whether this process was started with something that reads MBeans: a port for JMX or an agent. */
@@ -61,6 +75,14 @@ public final class JmxReporter {
         boolean hasProperty = System.getProperties().stringPropertyNames().stream()
                 .anyMatch(name -> name.startsWith("com.sun.management.jmxremote"));
         return hasProperty || hasAgent();
+    }
+
+    /**
+     * Whether something in this process uses JMX. A monitor that attaches by process id creates the MBean server, and so does an agent
+     * that is loaded later. The check is cheap, and does not load the implementation of JMX.
+     */
+    public static boolean isServerRunning() {
+        return !MBeanServerFactory.findMBeanServer(null).isEmpty();
     }
 
     private static boolean hasAgent() {
@@ -91,16 +113,31 @@ public final class JmxReporter {
     /** Queues a refresh, unless one is queued already. Any thread may call it, and it does not block. */
     public void requestRefresh() {
         if (refreshQueued.compareAndSet(false, true)) {
-            try {
-                executor.execute(() -> {
-                    // Cleared first, so that a change during the refresh queues another one.
-                    refreshQueued.set(false);
-                    refresh();
-                });
-            } catch (RejectedExecutionException e) {
-                LOG.debug("The MBeans are not refreshed, because the broker is shutting down", e);
-            }
+            queueRefresh(0);
         }
+    }
+
+    private void queueRefresh(long delayNs) {
+        try {
+            executor.accept(this::refreshAfterPause, delayNs);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The MBeans are not refreshed, because the broker is shutting down", e);
+        }
+    }
+
+    private void refreshAfterPause() {
+        long startNs = clockNs.getAsLong();
+        if (pauseEndNs - startNs > 0) {
+            queueRefresh(pauseEndNs - startNs);
+            return;
+        }
+        // The first refresh registers everything. Its duration says nothing about later ones.
+        boolean isFirst = shown.isEmpty();
+        // Cleared first, so that a change during the refresh queues another one.
+        refreshQueued.set(false);
+        refresh();
+        long endNs = clockNs.getAsLong();
+        pauseEndNs = isFirst ? endNs : endNs + PAUSE_FACTOR * (endNs - startNs);
     }
 
     /** Registers MBeans of new metrics and partitions, and removes those that no longer exist. */

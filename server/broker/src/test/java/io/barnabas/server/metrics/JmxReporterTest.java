@@ -28,7 +28,14 @@ class JmxReporterTest {
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final Metrics metrics = new Metrics();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final JmxReporter reporter = new JmxReporter(metrics, partitions -> {}, tasks::add);
+    private long nowNs;
+    private long lastDelayNs;
+    private final JmxReporter reporter = new JmxReporter(metrics, partitions -> {}, this::schedule, () -> nowNs);
+
+    private void schedule(Runnable task, long delayNs) {
+        tasks.add(task);
+        lastDelayNs = delayNs;
+    }
 
     private record Lag(int partition) implements NamedGauge {
         @Override
@@ -109,10 +116,36 @@ class JmxReporterTest {
     }
 
     @Test
-    void shouldNotFailTheCallerAfterTheExecutorHasStopped() {
-        JmxReporter stopped = new JmxReporter(metrics, partitions -> {}, task -> {
-            throw new RejectedExecutionException();
+    void shouldLeaveTheExecutorToOthersWhileMetricsChangeAllTheTime() {
+        // Given: each refresh takes 1,000 ns, and a metric changes during it
+        metrics.gauge(MetricName.of(DOMAIN, "Queue", "Size"), () -> 1);
+        int[] refreshes = {0};
+        metrics.source(action -> {
+            refreshes[0]++;
+            nowNs += 1_000;
+            metrics.gauge(MetricName.of(DOMAIN, "Client", "Number" + refreshes[0]), () -> 1);
         });
+        reporter.start();
+
+        // When
+        while (nowNs < 100_000) {
+            nowNs += lastDelayNs;
+            tasks.remove().run();
+        }
+
+        // Then
+        assertEquals(12, refreshes[0], "the first one, and one in each 10,000 ns");
+    }
+
+    @Test
+    void shouldNotFailTheCallerAfterTheExecutorHasStopped() {
+        JmxReporter stopped = new JmxReporter(
+                metrics,
+                partitions -> {},
+                (task, delayNs) -> {
+                    throw new RejectedExecutionException();
+                },
+                () -> nowNs);
 
         assertDoesNotThrow(stopped::requestRefresh);
     }

@@ -63,6 +63,10 @@ public final class BrokerOfProduct implements AutoCloseable {
         return cluster.brokerPort;
     }
 
+    public long pid() {
+        return broker.pid();
+    }
+
     public Path dataDir() {
         return cluster.dataDir();
     }

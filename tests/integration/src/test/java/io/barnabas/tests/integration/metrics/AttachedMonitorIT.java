@@ -1,0 +1,63 @@
+package io.barnabas.tests.integration.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.tools.attach.VirtualMachine;
+import io.barnabas.tests.integration.Await;
+import io.barnabas.tests.integration.BrokerOfProduct;
+import io.barnabas.tests.integration.Product;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Attaches by process id to a broker that was started without JMX, as JConsole does. */
+class AttachedMonitorIT {
+    @Test
+    @SuppressWarnings("BanJNDI") // The test has started the process.
+    void shouldLoadJmxOnlyWhenAMonitorAttaches(@TempDir Path work) throws Exception {
+        Map<String, String> environment = Map.of(
+                "KAFKA_OPTS",
+                "-Djava.rmi.server.hostname=127.0.0.1 -Xlog:class+load:file=" + work.resolve("classes-%p"));
+        try (BrokerOfProduct broker = BrokerOfProduct.start(Product.BARNABAS, work, environment)) {
+            // Given
+            Load.run(broker.bootstrap());
+            String classes = Files.readString(work.resolve("classes-" + broker.pid()));
+            assertTrue(classes.contains("javax.management.MBeanServerFactory"), "the broker looks for a monitor");
+            assertFalse(classes.contains("com.sun.jmx.mbeanserver.JmxMBeanServer"));
+
+            // When
+            VirtualMachine process = VirtualMachine.attach(Long.toString(broker.pid()));
+            JMXServiceURL address = new JMXServiceURL(process.startLocalManagementAgent());
+            process.detach();
+
+            // Then
+            try (JMXConnector monitor = JMXConnectorFactory.connect(address)) {
+                MBeanServerConnection server = monitor.getMBeanServerConnection();
+                ObjectName messages = new ObjectName(
+                        "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=" + Load.TOPIC);
+                Await.until("the MBeans exist", Duration.ofSeconds(30), () -> exists(server, messages));
+                assertEquals((long) Load.RECORDS, server.getAttribute(messages, "Count"));
+            }
+        }
+    }
+
+    private static boolean exists(MBeanServerConnection server, ObjectName name) {
+        try {
+            return server.isRegistered(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
