@@ -83,6 +83,9 @@ final class FollowedPartition implements Runnable {
     /** The number of consecutive failures. {@link ReplicaFetcher} owns this field and the backoff state. */
     int failures;
 
+    /** The number of consecutive fetches that were answered with OFFSET_OUT_OF_RANGE. */
+    int outOfRange;
+
     boolean delayed;
 
     FollowedPartition(OwnedPartition owned, Uuid topicId, int leaderEpoch, ReplicaFetcher fetcher) {

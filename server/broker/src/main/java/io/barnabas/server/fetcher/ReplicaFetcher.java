@@ -340,10 +340,11 @@ final class ReplicaFetcher {
     private void apply(FollowedPartition partition, PartitionData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.OFFSET_OUT_OF_RANGE) {
-            session.remove(partition);
-            partition.phase(Phase.SEEKING_END);
-            questions.add(partition);
-        } else if (error != Errors.NONE) {
+            onOutOfRange(partition);
+            return;
+        }
+        partition.outOfRange = 0;
+        if (error != Errors.NONE) {
             onError(partition, error);
         } else if (partition.isNews(answer)) {
             int bytes = answer.records() == null ? 0 : answer.records().sizeInBytes();
@@ -356,6 +357,18 @@ final class ReplicaFetcher {
         } else {
             partition.onNoNews(answer);
         }
+    }
+
+    private void onOutOfRange(FollowedPartition partition) {
+        partition.phase(Phase.SEEKING_END);
+        if (partition.outOfRange == 0) {
+            session.remove(partition);
+            questions.add(partition);
+        } else {
+            // Seeking has not helped, for example because this log has a leader epoch that the leader does not know.
+            delay(partition, partition.outOfRange);
+        }
+        partition.outOfRange++;
     }
 
     private void endApplying(boolean pause) {
@@ -452,11 +465,14 @@ final class ReplicaFetcher {
 
     /** Pauses this partition. The others continue. */
     private void delay(FollowedPartition partition) {
+        delay(partition, ++partition.failures);
+    }
+
+    private void delay(FollowedPartition partition, int failuresInARow) {
         session.remove(partition);
         questions.remove(partition);
         partition.delayed = true;
-        partition.failures++;
-        after(pauseMs(partition.failures), () -> {
+        after(pauseMs(failuresInARow), () -> {
             partition.delayed = false;
             if (!partition.isReleased() && activity != Activity.CLOSED) {
                 schedule(partition);

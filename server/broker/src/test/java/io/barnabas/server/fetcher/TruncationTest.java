@@ -198,6 +198,27 @@ class TruncationTest {
         assertEquals(List.of("orders-0@4"), broker.link().asked());
     }
 
+    /** A leader answers like this if the follower's log has a leader epoch above its own. */
+    @Test
+    void shouldPauseLongerEachTimeThatSeekingHasNotHelped() {
+        // Given
+        withTwoEpochs();
+        broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+
+        for (long pauseMs = ReplicaFetcher.FIRST_PAUSE_MS; pauseMs < FetcherFixture.BACKOFF_MS; pauseMs *= 2) {
+            // When
+            broker.link().answer(offset(100));
+            broker.link().answer(offset(0));
+            broker.link().answer(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+
+            // Then
+            broker.loop.advance(pauseMs - 1);
+            assertNull(broker.link().request);
+            broker.loop.advance(1);
+            assertEquals(-1, askedTimestamp());
+        }
+    }
+
     /** DeleteRecords may leave the leader's log to start inside a batch: the follower gets the whole batch. */
     @Test
     void shouldBeginWhereTheBatchDoesThatTheLeadersLogStartsIn() {
