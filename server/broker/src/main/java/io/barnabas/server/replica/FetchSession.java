@@ -19,7 +19,7 @@ public final class FetchSession {
     public static final int FINAL_EPOCH = -1;
 
     /** A partition within a session: by topic id where the session uses ids, else by name. */
-    private record Key(Object topic, int partition) {}
+    record Key(Object topic, int partition) {}
 
     private final int id;
     private final boolean privileged;

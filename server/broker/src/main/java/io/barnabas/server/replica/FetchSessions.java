@@ -6,7 +6,9 @@ import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchRequestData.ForgottenTopic;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -97,17 +99,19 @@ public final class FetchSessions {
         return new FetchContext(FetchContext.Kind.INCREMENTAL, Errors.NONE, session, session.wanted());
     }
 
+    /** A partition that is named twice keeps its first place and gets its last position, as in Apache Kafka. */
     private List<FetchPartition> partitionsOf(FetchRequestData request, short version) {
-        List<FetchPartition> partitions = new ArrayList<>();
+        Map<FetchSession.Key, FetchPartition> partitions = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             String name = nameOf(topic.topic(), topic.topicId(), version);
+            Object topicKey = version < FIRST_VERSION_WITH_TOPIC_IDS ? name : topic.topicId();
             for (FetchRequestData.FetchPartition partition : topic.partitions()) {
                 FetchPartition wanted = new FetchPartition(name, topic.topicId(), partition.partition());
                 wanted.update(partition);
-                partitions.add(wanted);
+                partitions.put(new FetchSession.Key(topicKey, partition.partition()), wanted);
             }
         }
-        return partitions;
+        return new ArrayList<>(partitions.values());
     }
 
     private String nameOf(String name, Uuid topicId, short version) {

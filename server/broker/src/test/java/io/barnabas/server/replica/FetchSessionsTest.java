@@ -89,6 +89,16 @@ class FetchSessionsTest {
     }
 
     @Test
+    void shouldWantAPartitionOnceThatIsNamedTwice() {
+        assertEquals(List.of(1, 0), indexes(sessions.contextOf(request(0, -1, 1, 0, 1), BY_ID)));
+        assertEquals(List.of(1, 0), indexes(sessions.contextOf(request(0, 0, 1, 0, 1), BY_NAME)));
+
+        FetchRequestData twoUnknownTopics = request(0, -1, 0);
+        twoUnknownTopics.topics().add(request(0, -1, 0).topics().get(0).setTopicId(new Uuid(3, 4)));
+        assertEquals(List.of(0, 0), indexes(sessions.contextOf(twoUnknownTopics, BY_ID)));
+    }
+
+    @Test
     void shouldKnowNoSessionsBeforeVersionSeven() {
         assertEquals(
                 FetchContext.Kind.SESSIONLESS,
