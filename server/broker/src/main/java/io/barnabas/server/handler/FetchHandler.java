@@ -309,7 +309,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         private PartitionData answer(FetchPartition partition, PartitionRead read) {
             PartitionData answer = emptyAnswer(partition);
             short version = context.apiVersion();
-            Errors refusal = oldVersions.refusal(version, partition);
+            Errors refusal = oldVersions.refusal(version, partition, params().isFromFollower());
             Errors error = refusal == Errors.NONE ? read.error() : refusal;
             if (error != Errors.NONE) {
                 return failed(answer, error);

@@ -61,8 +61,8 @@ final class OldFetchVersions {
         return rotated;
     }
 
-    /** Why the topic's records are not given to consumers of this version, else NONE. */
-    Errors refusal(short version, FetchPartition partition) {
+    /** Why the topic's records are not given to fetchers of this version, else NONE. */
+    Errors refusal(short version, FetchPartition partition, boolean fromFollower) {
         if (version >= FIRST_VERSION_WITH_ZSTD) {
             return Errors.NONE;
         }
@@ -77,7 +77,8 @@ final class OldFetchVersions {
         if (log != null && CompressionType.ZSTD.label().equals(log.compressionType())) {
             return Errors.UNSUPPORTED_COMPRESSION_TYPE;
         }
-        boolean forbidden = log != null && needConversion(version) && !log.allowsDownConversion();
+        // message.downconversion.enable applies only to consumers (KIP-283).
+        boolean forbidden = log != null && !fromFollower && needConversion(version) && !log.allowsDownConversion();
         return forbidden ? Errors.UNSUPPORTED_VERSION : Errors.NONE;
     }
 

@@ -238,8 +238,23 @@ class RecordHandlersTest {
         assertEquals(Errors.NONE.code(), fetchByName(4).errorCode());
     }
 
+    @Test
+    void shouldNotRefuseAFollowerBecauseConversionIsOff(@TempDir Path logDir) throws Exception {
+        // Given
+        broker.close();
+        broker = new TestBroker(logDir, Map.of("log.message.downconversion.enable", "false"));
+        broker.cluster.create("orders", 1);
+
+        // When / Then: broker 7 has no replica, and gets the same answer as with a version that needs no conversion
+        assertEquals(fetchByName(4, 7).errorCode(), fetchByName(1, 7).errorCode());
+    }
+
     private FetchResponseData.PartitionData fetchByName(int version) {
-        FetchRequestData request = fetch(0, -1, Uuid.ZERO_UUID, 0);
+        return fetchByName(version, -1);
+    }
+
+    private FetchResponseData.PartitionData fetchByName(int version, int replicaId) {
+        FetchRequestData request = fetch(0, -1, Uuid.ZERO_UUID, 0).setReplicaId(replicaId);
         request.topics().get(0).setTopic("orders");
         FetchResponseData response =
                 ask(ApiKeys.FETCH, version, request).awaited().response();
