@@ -135,10 +135,14 @@ final class ConfigAdvice {
 
     private static void messageFormat(KafkaConfig config, List<String> warnings) {
         String configured = config.getString("log.message.format.version");
-        boolean old = MetadataVersion.parse(configured).orElseThrow().isLessThan(MetadataVersion.IBP_3_0_IV0);
+        MetadataVersion format = MetadataVersion.parse(configured).orElseThrow();
+        boolean old = format.isLessThan(MetadataVersion.IBP_3_0_IV0);
         if (old && config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV0)) {
             warnings.add("Configuration log.message.format.version=" + configured + " is ignored because"
                     + " inter.broker.protocol.version is 3.0 or newer: records are stored in one format.");
+        } else if (format.isLessThan(MetadataVersion.IBP_0_11_0_IV0)) {
+            warnings.add("Configuration log.message.format.version=" + configured + " is ignored: this release writes"
+                    + " only the record format of Kafka 0.11 and later. Records are converted for older consumers.");
         }
     }
 

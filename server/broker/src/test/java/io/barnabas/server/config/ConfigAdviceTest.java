@@ -31,6 +31,18 @@ class ConfigAdviceTest {
     }
 
     @Test
+    void shouldWarnOfAnOldMessageFormatThatApacheWouldWrite() {
+        String protocol = "inter.broker.protocol.version=2.8;";
+        List<String> warnings =
+                config(protocol + "log.message.format.version=0.10.2").warnings();
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("log.message.format.version=0.10.2 is ignored"), warnings::toString);
+        assertEquals(
+                List.of(),
+                config(protocol + "log.message.format.version=0.11.0").warnings());
+    }
+
+    @Test
     void shouldNotGuessWildly() {
         assertEquals(
                 List.of("Unknown configuration 'unknown.setting' is ignored."),
