@@ -86,7 +86,11 @@ final class Reassignment {
                     "Cannot execute because there is an existing partition assignment.",
                     "--list shows the moves in progress. Wait for them, or add --additional to go on anyway.");
         }
-        throwIfUnknown(wanted.values());
+        Set<Integer> live = new HashSet<>();
+        for (Node node : admin.describeCluster().get().nodes()) {
+            live.add(node.id());
+        }
+        throwIfUnknown(wanted.values(), live);
         Map<TopicPartition, List<Integer>> current = Assignments.ofPartitions(admin, wanted.keySet());
         out.println("Current partition replica assignment\n\n" + ReassignmentFile.format(current)
                 + "\n\nSave this to use as the --reassignment-json-file option during rollback");
@@ -94,7 +98,7 @@ final class Reassignment {
             out.println(VERIFY_PERIODICALLY);
         }
         if (limits.bytesPerSecond() >= 0) {
-            throttles.limitMoves(limits.bytesPerSecond(), underWay, wanted, current);
+            throttles.limitMoves(limits.bytesPerSecond(), underWay, wanted, current, live);
         }
         if (limits.folderBytesPerSecond() >= 0) {
             Set<Integer> brokers = new TreeSet<>();
@@ -157,11 +161,7 @@ final class Reassignment {
         return duplicates;
     }
 
-    private void throwIfUnknown(Collection<List<Integer>> replicas) throws ExecutionException, InterruptedException {
-        Set<Integer> known = new HashSet<>();
-        for (Node node : admin.describeCluster().get().nodes()) {
-            known.add(node.id());
-        }
+    private static void throwIfUnknown(Collection<List<Integer>> replicas, Set<Integer> known) {
         Set<Integer> unknown = new HashSet<>();
         replicas.forEach(unknown::addAll);
         unknown.removeAll(known);

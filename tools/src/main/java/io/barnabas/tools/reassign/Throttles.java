@@ -45,12 +45,14 @@ final class Throttles {
      * Throttles the moves between brokers, both running and new ones.
      *
      * @param current where the partitions are
+     * @param live the brokers that run. Only they can change their settings
      */
     void limitMoves(
             long bytesPerSecond,
             Map<TopicPartition, PartitionReassignment> underWay,
             Map<TopicPartition, List<Integer>> wanted,
-            Map<TopicPartition, List<Integer>> current)
+            Map<TopicPartition, List<Integer>> current,
+            Set<Integer> live)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Sides> moves = new TreeMap<>();
         underWay.forEach((partition, move) -> {
@@ -71,9 +73,16 @@ final class Throttles {
             brokers.addAll(move.sources());
             brokers.addAll(move.destinations());
         }
+        Set<Integer> missing = new TreeSet<>(brokers);
+        missing.removeAll(live);
+        brokers.removeAll(missing);
         String rate = Long.toString(bytesPerSecond);
         alterBrokers(brokers, List.of(set(LEADER_RATE, rate), set(FOLLOWER_RATE, rate)));
         out.println("The inter-broker throttle limit was set to " + rate + " B/s");
+        if (!missing.isEmpty()) {
+            out.println("Warning: Brokers that are not running got no limit: " + missing
+                    + ". If they return during the move, run the command again with --additional.");
+        }
     }
 
     private void limitTopics(Map<TopicPartition, Sides> moves) throws ExecutionException, InterruptedException {

@@ -74,6 +74,7 @@ class ReassignIT {
                 callOff();
                 finish();
                 electPreferred();
+                moveOffAStoppedBroker();
             }
         }
     }
@@ -165,6 +166,15 @@ class ReassignIT {
                 elected.get(0).startsWith("Successfully completed leader election (PREFERRED) for partitions"),
                 elected::toString);
         admin.awaitLeader("orders", 0, 2);
+    }
+
+    private void moveOffAStoppedBroker() {
+        cluster.broker(2).terminate();
+        admin.awaitBrokers(1, 3);
+        file = Installation.write(work.resolve("off.json"), MOVED.replace("2", "1"));
+        List<String> started = reassign(0, "--execute", "--throttle", "100000000");
+        assertTrue(started.stream().anyMatch(line -> line.contains("got no limit: [2]")), started::toString);
+        Await.until("the partitions have moved", LIMIT, () -> replicasAre(List.of(1, 3), List.of(3, 1)), this::state);
     }
 
     /** Moves a leader replica and a follower replica to another log directory and back, while a producer runs. */
