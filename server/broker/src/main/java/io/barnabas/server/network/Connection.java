@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * </ul>
  * Until then bytes that arrive stay where they are; reading stops with the first of them ({@link #updateReading}), so
  * an idle or well-behaved connection never touches its interest set.
+ *
+ * <p>{@link ConnectionState} is the way from open to closed. {@link ConnectionActivity} and {@link FlushState} decide
+ * when responses are flushed.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Runnable {
     /** Unanswered requests of one connection; a client that sends more waits. */
@@ -69,17 +72,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private KafkaPrincipal certificatePrincipal = KafkaPrincipal.ANONYMOUS;
     private ClientInformation clientInformation = ClientInformation.UNKNOWN;
     private InFlightRequest exclusive;
-    private boolean beginning;
-    private boolean inReadLoop;
-    private boolean unflushed;
-    private boolean flushScheduled;
-    private boolean closed;
-    private boolean autoRead = true;
-    private boolean draining;
-    /** Whether the connection stays open for a moment after the last response. */
-    private boolean lingering;
-    /** Whether the client has ended its TLS session. Requests that arrived before are still answered. */
-    private boolean endedByClient;
+    private ConnectionState state = ConnectionState.OPEN;
+    private ConnectionActivity activity = ConnectionActivity.IDLE;
+    private FlushState flushState = FlushState.FLUSHED;
 
     private long lastReadNs;
     private long receivedBytes;
@@ -116,11 +111,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         receivedBytes += bytes.readableBytes();
-        if (closed) {
+        if (state.isClosed()) {
             bytes.release();
             return;
         }
-        inReadLoop = true;
+        activity = activity.onRead();
         lastReadNs = services.time().nanoseconds();
         timer.onReady(lastReadNs);
         watch.onActivity();
@@ -131,7 +126,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        inReadLoop = false;
+        activity = activity.onReadComplete();
         receiveAllocator.onTurnEnd();
         maybeFlush();
     }
@@ -160,7 +155,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             onHandshake(ctx, handshake);
         } else if (event == SslCloseCompletionEvent.SUCCESS) {
             // Some clients keep the socket open until the broker closes it.
-            endedByClient = true;
+            state = state.onEndedByClient();
             beginRequests();
         }
         ctx.fireUserEventTriggered(event);
@@ -198,7 +193,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     /** The scheduled flush. It sends all responses of this iteration of the event loop together. */
     @Override
     public void run() {
-        flushScheduled = false;
+        flushState = flushState.onTaskBegun();
         maybeFlush();
     }
 
@@ -235,12 +230,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         muteFor(request.throttle());
         watch.onActivity();
         for (InFlightRequest done = orderer.poll(); done != null; done = orderer.poll()) {
-            if (closed || !channel.isActive() || !write(done)) {
+            if (state.isClosed() || !channel.isActive() || !write(done)) {
                 timer.onNotWritten(done);
             }
         }
-        if (unflushed && !inReadLoop) {
-            scheduleFlush();
+        if (flushState == FlushState.WRITTEN && !activity.isReading()) {
+            flushState = flushState.onScheduled();
+            channel.eventLoop().execute(this);
         }
         beginRequests();
     }
@@ -298,14 +294,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Begins no new requests, and closes the connection when the responses to the others are sent. */
     void drain() {
-        draining = true;
+        state = state.onDrain();
         maybeFlush();
     }
 
-    /** Like {@link #drain} for a refused login. Some clients ignore a response that arrives with the end of the connection. */
+    /** Like {@link #drain} for a refused login. */
     void drainAndLinger() {
-        lingering = true;
-        drain();
+        state = state.onRefusedLogin();
+        maybeFlush();
     }
 
     ConnectionMemory memory() {
@@ -418,15 +414,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void beginRequests() {
-        if (beginning || closed) {
+        if (activity.isDispatching() || state.isClosed()) {
             return;
         }
-        beginning = true;
+        activity = activity.onDispatch();
         try {
             while (canBegin()) {
                 ByteBuf frame = accumulator.next();
                 if (frame == null) {
-                    if (endedByClient) {
+                    if (state == ConnectionState.ENDED_BY_CLIENT) {
                         drain();
                     }
                     break;
@@ -444,7 +440,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         } catch (InvalidRequestException | SchemaException e) {
             closeFor("INVALID_REQUEST: " + e.getMessage());
         } finally {
-            beginning = false;
+            activity = activity.onDispatchComplete();
         }
         updateReading();
     }
@@ -469,8 +465,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         int outstanding = orderer.size();
         return exclusive == null
                 && mute == null
-                && !closed
-                && !draining
+                && state.beginsRequests()
                 && (gate == null || !gate.isBusy())
                 && outstanding < MAX_IN_FLIGHT
                 && channel.isWritable()
@@ -478,20 +473,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void muteFor(int delayMs) {
-        if (delayMs > 0 && !closed) {
+        if (delayMs > 0 && !state.isClosed()) {
             LOG.debug("Connection {} exceeds a quota. Its next request waits {} ms", id(), delayMs);
             mute = services.sweeperOf(channel.eventLoop()).muted().mute(this, mute, delayMs);
         }
     }
 
     private void updateReading() {
-        if (closed) {
+        if (state.isClosed()) {
             return;
         }
         boolean wanted =
                 channel.isWritable() && !accumulator.isWaiting() && (accumulator.bufferedBytes() == 0 || canBegin());
-        if (wanted != autoRead) {
-            autoRead = wanted;
+        if (wanted != channel.config().isAutoRead()) {
             channel.config().setAutoRead(wanted);
         }
     }
@@ -506,7 +500,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void onMemoryGranted() {
-        if (!closed && accumulator.maybeGrow()) {
+        if (!state.isClosed() && accumulator.maybeGrow()) {
             resumeRequests();
         }
     }
@@ -528,7 +522,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 return false;
             }
         }
-        unflushed = true;
+        flushState = flushState.onWritten();
         if (!channel.isWritable()) {
             maybeFlush();
         }
@@ -548,20 +542,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
     }
 
-    private void scheduleFlush() {
-        if (!flushScheduled) {
-            flushScheduled = true;
-            channel.eventLoop().execute(this);
-        }
-    }
-
     private void maybeFlush() {
-        if (unflushed) {
-            unflushed = false;
+        if (flushState.hasResponses()) {
+            flushState = flushState.onFlushed();
             channel.flush();
             timer.onFlushed();
         }
-        if (draining && !closed && orderer.size() == 0) {
+        if (state.isDraining() && orderer.size() == 0) {
+            boolean lingering = state == ConnectionState.LINGERING;
             release();
             // Not at once: closing drops responses that still wait for the socket.
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
@@ -577,8 +565,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void release() {
-        if (!closed) {
-            closed = true;
+        if (!state.isClosed()) {
+            state = state.onClose();
             services.sweeperOf(channel.eventLoop()).muted().remove(mute);
             memory.close();
             accumulator.close();
