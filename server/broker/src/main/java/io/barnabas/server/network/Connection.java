@@ -6,8 +6,6 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.security.Authorizer;
-import io.barnabas.server.security.KafkaPrincipal;
-import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -17,15 +15,11 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * an idle or well-behaved connection never touches its interest set.
  *
  * <p>{@link ConnectionState} is the way from open to closed. {@link ConnectionActivity} and {@link FlushState} decide
- * when responses are flushed.
+ * when responses are flushed. {@link LoginGate} authenticates the client.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Runnable {
     /** Unanswered requests of one connection; a client that sends more waits. */
@@ -60,16 +54,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private final ConnectionMemory memory;
     private final FrameAccumulator accumulator;
     private final FrameReceiveAllocator receiveAllocator;
-    /** Null if clients do not log in. */
     private final LoginGate gate;
-
     private final ConnectionMetrics metrics;
     private final ConnectionTimer timer;
 
     private final ResponseOrderer orderer = new ResponseOrderer();
     private final ActivityWatch watch = new ActivityWatch();
 
-    private KafkaPrincipal certificatePrincipal = KafkaPrincipal.ANONYMOUS;
     private ClientInformation clientInformation = ClientInformation.UNKNOWN;
     private InFlightRequest exclusive;
     private ConnectionState state = ConnectionState.OPEN;
@@ -90,10 +81,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.accumulator =
                 new FrameAccumulator(services.maxRequestBytes(), channel.alloc(), memory, this::checkLargeFrame);
         this.receiveAllocator = new FrameReceiveAllocator(accumulator);
-        SaslServerAuthenticator login =
-                listener.security().newLogin(services.loginThreads().blocking(), services.time());
-        this.gate =
-                login == null ? null : new LoginGate(login, listener.security().limits(), this, channel);
+        this.gate = new LoginGate(services, listener.security(), this, channel);
         this.metrics = services.metrics().ofConnection(channel.eventLoop(), listener.listenerName());
         this.timer = new ConnectionTimer(services.handlers().observer(), channel, services.time());
     }
@@ -152,7 +140,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
-            onHandshake(ctx, handshake);
+            gate.onHandshake(handshake);
         } else if (event == SslCloseCompletionEvent.SUCCESS) {
             // Some clients keep the socket open until the broker closes it.
             state = state.onEndedByClient();
@@ -169,25 +157,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             LOG.error("Closing connection {} with {} because of an exception", id(), clientAddress(), cause);
         }
         close();
-    }
-
-    private void onHandshake(ChannelHandlerContext ctx, SslHandshakeCompletionEvent handshake) {
-        if (!handshake.isSuccess()) {
-            if (!(handshake.cause() instanceof ClosedChannelException)) {
-                failLogin("SSL handshake failed: " + handshake.cause().getMessage());
-            }
-            return;
-        }
-        SSLSession session = ctx.pipeline().get(SslHandler.class).engine().getSession();
-        metrics.onEncrypted(session);
-        try {
-            certificatePrincipal = listener.security().principalOf(session);
-            if (gate == null) {
-                metrics.onLogin(false);
-            }
-        } catch (IllegalArgumentException e) {
-            failLogin(e.getMessage());
-        }
     }
 
     /** The scheduled flush. It sends all responses of this iteration of the event loop together. */
@@ -224,9 +193,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (exclusive == request) {
             exclusive = null;
         }
-        if (gate != null) {
-            gate.countLogin(request.apiVersion() > 0);
-        }
+        gate.countLogin(request.apiVersion() > 0);
         muteFor(request.throttle());
         watch.onActivity();
         for (InFlightRequest done = orderer.poll(); done != null; done = orderer.poll()) {
@@ -328,52 +295,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return listener.security().protocol();
     }
 
-    KafkaPrincipal principal() {
-        return gate == null ? certificatePrincipal : gate.login().principal();
-    }
-
-    /** The login of this connection, or null if its listener has none. */
-    SaslServerAuthenticator login() {
-        return gate == null ? null : gate.login();
-    }
-
-    /** A client without TLS has connected to a TLS listener. */
-    void closeWithoutTls() {
-        failLogin("this is not a TLS handshake, but listener " + listenerName()
-                + " is encrypted; check security.protocol of the client");
-    }
-
-    /** Logs a refused login, and ends it after a moment. */
-    void refuseLogin(String reason, Runnable end) {
-        metrics.onFailedLogin(gate.login().isRepeated());
-        services.peerLogger().failedLogin(String.valueOf(clientAddress()), id(), reason);
-        afterFailureDelay(end);
-    }
-
-    private void afterFailureDelay(Runnable action) {
-        channel.eventLoop().schedule(action, listener.security().limits().failureDelayMs(), TimeUnit.MILLISECONDS);
-    }
-
-    /** The next frame may be handled. */
-    void onTokenEvaluated() {
-        gate.countLogin(false);
-        resumeRequests();
-    }
-
-    private void failLogin(String reason) {
-        if (gate != null && gate.login().isExpired()) {
-            metrics.onExpired();
-        } else {
-            metrics.onFailedLogin(false);
-        }
-        services.peerLogger().failedLogin(String.valueOf(clientAddress()), id(), reason);
-        close();
+    LoginGate gate() {
+        return gate;
     }
 
     private void checkLargeFrame(ByteBuf head, int frameBytes) {
-        if (gate != null) {
-            gate.checkSize(frameBytes);
-        }
+        gate.checkSize(frameBytes);
         services.dispatcher().check(this, head, frameBytes);
     }
 
@@ -408,7 +335,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     /** Begins requests that have already arrived and were held back. */
-    private void resumeRequests() {
+    void resumeRequests() {
         timer.onReady(services.time().nanoseconds());
         beginRequests();
     }
@@ -427,7 +354,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                     }
                     break;
                 }
-                if (gate != null && takenByGate(frame)) {
+                if (takenByGate(frame)) {
                     continue;
                 }
                 services.dispatcher().dispatch(this, frame, accumulator.takeReservedBytes());
@@ -436,7 +363,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             closeFor(e.getMessage() + ": "
                     + ForeignProtocol.describe(accumulator.head(ForeignProtocol.HEAD_BYTES), listenerName()));
         } catch (LoginFailedException e) {
-            failLogin(e.getMessage());
+            gate.fail(e.getMessage());
         } catch (InvalidRequestException | SchemaException e) {
             closeFor("INVALID_REQUEST: " + e.getMessage());
         } finally {
@@ -466,7 +393,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return exclusive == null
                 && mute == null
                 && state.beginsRequests()
-                && (gate == null || !gate.isBusy())
+                && !gate.isBusy()
                 && outstanding < MAX_IN_FLIGHT
                 && channel.isWritable()
                 && (outstanding == 0 || !services.memory().isExceeded());
@@ -553,7 +480,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             release();
             // Not at once: closing drops responses that still wait for the socket.
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
-                    .addListener(lingering ? sent -> afterFailureDelay(channel::close) : ChannelFutureListener.CLOSE);
+                    .addListener(
+                            lingering ? sent -> gate.afterFailureDelay(channel::close) : ChannelFutureListener.CLOSE);
         }
     }
 

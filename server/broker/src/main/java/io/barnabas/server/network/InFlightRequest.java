@@ -127,7 +127,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     void begin(RequestHandlers handlers, Time time) {
         connection.timer().begin(this);
         // Until a client has logged in, it is not known whose quotas apply.
-        if (login() == null || login().isComplete()) {
+        if (connection.gate().isPrincipalKnown()) {
             usage = RequestUsage.begin(handlers.quotas(), this, request, time);
         }
     }
@@ -232,7 +232,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     @Override
     public KafkaPrincipal principal() {
-        return connection.principal();
+        return connection.gate().principal();
     }
 
     @Override
@@ -242,21 +242,17 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     @Override
     public boolean isTokenAuthenticated() {
-        return connection.login() != null && connection.login().isByToken();
+        return connection.gate().isByDelegationToken();
     }
 
     @Override
     public SaslServerAuthenticator login() {
-        return connection.login();
+        return connection.gate().login();
     }
 
     @Override
     public void refuseLogin(ApiMessage message, String reason) {
-        connection.refuseLogin(reason, () -> {
-            // First, so that no request behind this one begins.
-            connection.drainAndLinger();
-            respond(message);
-        });
+        connection.gate().refuse(this, message, reason);
     }
 
     @Override

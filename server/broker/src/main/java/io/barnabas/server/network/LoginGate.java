@@ -1,16 +1,26 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 
 /**
- * Holds back requests of a client that is not logged in. Only ApiVersions and the requests of the login pass. It also serves
- * the old forms of a login: tokens without a header after SaslHandshake 0, and GSSAPI tokens of clients of Kafka 0.9 that
- * send no handshake. Used on the connection's event loop.
+ * Authenticates the client of one connection, by TLS or by SASL, and counts and logs the result. Used on the
+ * connection's event loop.
+ *
+ * <p>On a SASL listener it holds back requests of a client that is not logged in. Only ApiVersions and the requests of the
+ * login pass. It also serves the old forms of a login: tokens without a header after SaslHandshake 0, and GSSAPI tokens of
+ * clients of Kafka 0.9 that send no handshake.
  */
 final class LoginGate {
     private static final String GSSAPI = "GSSAPI";
@@ -19,28 +29,116 @@ final class LoginGate {
 
     private static final int MIN_HEADER_BYTES = 8;
 
-    private final SaslServerAuthenticator login;
-    private final LoginLimits limits;
-    private final Connection connection;
-    private final Channel channel;
-    private boolean withoutHeaders;
-    private boolean busy;
-    private int countedLogins;
-
-    LoginGate(SaslServerAuthenticator login, LoginLimits limits, Connection connection, Channel channel) {
-        this.login = login;
-        this.limits = limits;
-        this.connection = connection;
-        this.channel = channel;
+    /** The next frame of a client that is logging in. */
+    private enum Next {
+        REQUEST,
+        /** A SASL token without a request header. */
+        TOKEN,
+        /** None, because such a token is being evaluated or was refused. */
+        NOTHING
     }
 
+    private final ListenerSecurity security;
+    private final PeerLogger peerLogger;
+    private final Connection connection;
+    private final Channel channel;
+    /** Null on a listener without SASL. */
+    private final SaslServerAuthenticator login;
+
+    private KafkaPrincipal certificatePrincipal = KafkaPrincipal.ANONYMOUS;
+    private Next next = Next.REQUEST;
+    private int countedLogins;
+
+    LoginGate(ConnectionServices services, ListenerSecurity security, Connection connection, Channel channel) {
+        this.security = security;
+        this.peerLogger = services.peerLogger();
+        this.connection = connection;
+        this.channel = channel;
+        this.login = security.newLogin(services.loginThreads().blocking(), services.time());
+    }
+
+    /** The SASL login, or null if the listener has none. */
     SaslServerAuthenticator login() {
         return login;
     }
 
-    /** Whether a token is being evaluated or was refused. The next frame has to wait. */
+    KafkaPrincipal principal() {
+        return login == null ? certificatePrincipal : login.principal();
+    }
+
+    /** Whether {@link #principal} is the client's final one. */
+    boolean isPrincipalKnown() {
+        return login == null || login.isComplete();
+    }
+
+    boolean isByDelegationToken() {
+        return login != null && login.isByToken();
+    }
+
+    /** Whether the next frame has to wait. */
     boolean isBusy() {
-        return busy;
+        return next == Next.NOTHING;
+    }
+
+    /** The TLS handshake has ended. */
+    void onHandshake(SslHandshakeCompletionEvent handshake) {
+        if (!handshake.isSuccess()) {
+            if (!(handshake.cause() instanceof ClosedChannelException)) {
+                fail("SSL handshake failed: " + handshake.cause().getMessage());
+            }
+            return;
+        }
+        SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
+        connection.metrics().onEncrypted(session);
+        try {
+            certificatePrincipal = security.principalOf(session);
+            if (login == null) {
+                connection.metrics().onLogin(false);
+            }
+        } catch (IllegalArgumentException e) {
+            fail(e.getMessage());
+        }
+    }
+
+    /** A client without TLS has connected to a TLS listener. */
+    void onMissingTls() {
+        fail("this is not a TLS handshake, but listener " + connection.listenerName()
+                + " is encrypted; check security.protocol of the client");
+    }
+
+    /** Closes the connection at once, because its client has broken the rules of the login. */
+    void fail(String reason) {
+        if (login != null && login.isExpired()) {
+            connection.metrics().onExpired();
+        } else {
+            connection.metrics().onFailedLogin(false);
+        }
+        logFailure(reason);
+        connection.close();
+    }
+
+    /** Answers a request of a SASL login with its refusal, and closes the connection. Both wait for a moment. */
+    void refuse(InFlightRequest request, ApiMessage response, String reason) {
+        refuse(reason, () -> {
+            // First, so that no request behind this one begins.
+            connection.drainAndLinger();
+            request.respond(response);
+        });
+    }
+
+    private void refuse(String reason, Runnable end) {
+        connection.metrics().onFailedLogin(login.isRepeated());
+        logFailure(reason);
+        afterFailureDelay(end);
+    }
+
+    /** Waits for {@code connection.failed.authentication.delay.ms}, so that guessing passwords is slow. */
+    void afterFailureDelay(Runnable action) {
+        channel.eventLoop().schedule(action, security.limits().failureDelayMs(), TimeUnit.MILLISECONDS);
+    }
+
+    private void logFailure(String reason) {
+        peerLogger.failedLogin(String.valueOf(connection.clientAddress()), connection.id(), reason);
     }
 
     /**
@@ -49,7 +147,7 @@ final class LoginGate {
      * @param canRepeat whether the client's form of the login lets it log in again
      */
     void countLogin(boolean canRepeat) {
-        if (login.successes() != countedLogins) {
+        if (login != null && login.successes() != countedLogins) {
             countedLogins = login.successes();
             if (login.isRepeated()) {
                 connection.metrics().onRepeatedLogin(login.lastDurationNs());
@@ -61,7 +159,7 @@ final class LoginGate {
 
     /** Refuses frames of clients without a login that are too large. */
     void checkSize(int frameBytes) {
-        if (!login.isComplete() && frameBytes > limits.maxReceiveBytes()) {
+        if (!isPrincipalKnown() && frameBytes > security.limits().maxReceiveBytes()) {
             throw new LoginFailedException("Failing SASL authentication due to invalid receive size");
         }
     }
@@ -73,14 +171,14 @@ final class LoginGate {
      * @throws LoginFailedException if the frame is not allowed
      */
     boolean takes(ByteBuf frame) {
-        if (login.isComplete() && !login.isExpired()) {
+        if (login == null || (login.isComplete() && !login.isExpired())) {
             return false;
         }
         checkSize(frame.readableBytes());
         if (isOldGssapi(frame) && login.choose(GSSAPI)) {
-            withoutHeaders = true;
+            next = Next.TOKEN;
         }
-        if (withoutHeaders && login.isExchanging()) {
+        if (next == Next.TOKEN && login.isExchanging()) {
             evaluate(frame);
             return true;
         }
@@ -105,7 +203,7 @@ final class LoginGate {
             throw new LoginFailedException("The login has expired, and the client did not log in again");
         }
         if (api == ApiKeys.SASL_HANDSHAKE.id) {
-            withoutHeaders = frame.getShort(frame.readerIndex() + Short.BYTES) == 0;
+            next = frame.getShort(frame.readerIndex() + Short.BYTES) == 0 ? Next.TOKEN : Next.REQUEST;
         } else if (api != ApiKeys.API_VERSIONS.id && api != ApiKeys.SASL_AUTHENTICATE.id) {
             String name = ApiKeys.hasId(api) ? ApiKeys.forId(api).name() : "with the unknown API key " + api;
             throw new LoginFailedException("Unexpected Kafka request of type " + name + " during SASL handshake.");
@@ -116,20 +214,21 @@ final class LoginGate {
         byte[] token = new byte[frame.readableBytes()];
         frame.readBytes(token);
         frame.release();
-        busy = true;
+        next = Next.NOTHING;
         login.evaluate(token, channel.eventLoop(), step -> {
             if (step.refusal() == null) {
-                busy = false;
+                next = Next.TOKEN;
                 // GSSAPI ends without a message. The client would take an empty one for its first response.
                 if (step.token() != null) {
                     channel.writeAndFlush(Unpooled.buffer(Integer.BYTES + step.token().length)
                             .writeInt(step.token().length)
                             .writeBytes(step.token()));
                 }
-                connection.onTokenEvaluated();
+                countLogin(false);
+                connection.resumeRequests();
             } else {
                 // This form of the protocol has no response for it.
-                connection.refuseLogin(step.refusal(), connection::close);
+                refuse(step.refusal(), connection::close);
             }
         });
     }

@@ -118,7 +118,7 @@ final class RequestDispatcher {
         if (!api.clusterAction) {
             return false;
         }
-        UnreadRequest request = new UnreadRequest(api, connection.principal(), connection.clientAddress());
+        UnreadRequest request = new UnreadRequest(api, connection.gate().principal(), connection.clientAddress());
         Authorizer authorizer = connection.authorizer();
         return !authorizer.authorize(
                 request, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.HIDDEN);

@@ -37,7 +37,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             bytes.release();
         } else if (bytes.getUnsignedByte(bytes.readerIndex()) != HANDSHAKE_RECORD) {
             bytes.release();
-            connection.closeWithoutTls();
+            connection.gate().onMissingTls();
         } else {
             SslHandler tls = new ClientSslHandler(security.newEngine(), handshakeTasks, connection);
             tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
