@@ -58,9 +58,7 @@ public interface RequestContext extends AuthorizableRequest {
     }
 
     /** The login of the connection, or null if clients of its listener do not log in. */
-    default SaslServerAuthenticator login() {
-        return null;
-    }
+    SaslServerAuthenticator login();
 
     /**
      * Ends the request with a response, after which the connection is closed. Both wait for a moment, so that guessing
@@ -68,19 +66,13 @@ public interface RequestContext extends AuthorizableRequest {
      *
      * @param reason for the log, without secrets
      */
-    default void refuseLogin(ApiMessage response, String reason) {
-        respond(response);
-    }
+    void refuseLogin(ApiMessage response, String reason);
 
     /** Whether the client logged in with a delegation token (KIP-48). */
-    default boolean isTokenAuthenticated() {
-        return false;
-    }
+    boolean isTokenAuthenticated();
 
     /** What the quotas of the client allow this request. */
-    default RequestQuota quota() {
-        return RequestQuota.UNLIMITED;
-    }
+    RequestQuota quota();
 
     /** Kafka's name of the connection: {@code localHost:localPort-remoteHost:remotePort-index}. */
     String connectionId();
@@ -92,9 +84,7 @@ public interface RequestContext extends AuthorizableRequest {
     Executor executor();
 
     /** Whether the client is still connected. A request that waits for a long time checks it now and then. */
-    default boolean isConnected() {
-        return true;
-    }
+    boolean isConnected();
 
     /**
      * Ends the request with a response, which leaves after those of earlier requests of this connection. The message
@@ -121,10 +111,8 @@ public interface RequestContext extends AuthorizableRequest {
     void releaseRequest();
 
     /** Stores the client's name and version (ApiVersions from version 3 on). */
-    default void onClientInformation(ClientInformation information) {}
+    void onClientInformation(ClientInformation information);
 
     /** The name and version that the client has sent on this connection. */
-    default ClientInformation clientInformation() {
-        return ClientInformation.UNKNOWN;
-    }
+    ClientInformation clientInformation();
 }

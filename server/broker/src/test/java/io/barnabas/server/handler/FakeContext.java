@@ -13,6 +13,7 @@ import io.barnabas.coordination.AclStore;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,8 +24,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** A request without a connection, which remembers how it was ended. */
-public final class FakeContext implements RequestContext {
+/** A request without a connection, login or quota, which remembers how it was ended. Other fakes can extend it. */
+public class FakeContext implements RequestContext {
     private final ApiKeys api;
     private final short version;
     private final Set<AclOperation> denied = EnumSet.noneOf(AclOperation.class);
@@ -51,6 +52,7 @@ public final class FakeContext implements RequestContext {
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private SecurityProtocol securityProtocol = SecurityProtocol.PLAINTEXT;
     private boolean tokenAuthenticated;
+    private ClientInformation clientInformation = ClientInformation.UNKNOWN;
     /** The operations, resource types and names that the handler has asked the authorizer about. */
     final List<String> authorizations = new ArrayList<>();
 
@@ -227,5 +229,35 @@ public final class FakeContext implements RequestContext {
     @Override
     public void releaseRequest() {
         released = true;
+    }
+
+    @Override
+    public SaslServerAuthenticator login() {
+        return null;
+    }
+
+    @Override
+    public void refuseLogin(ApiMessage message, String reason) {
+        throw new IllegalStateException("There is no login to refuse: " + reason);
+    }
+
+    @Override
+    public void onClientInformation(ClientInformation information) {
+        clientInformation = information;
+    }
+
+    @Override
+    public ClientInformation clientInformation() {
+        return clientInformation;
+    }
+
+    @Override
+    public RequestQuota quota() {
+        return RequestQuota.UNLIMITED;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return true;
     }
 }

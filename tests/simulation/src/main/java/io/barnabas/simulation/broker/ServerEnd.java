@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
@@ -13,6 +14,7 @@ import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.request.RequestUsage;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.Frame;
 import io.barnabas.simulation.world.SimConnection;
@@ -269,6 +271,31 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public void releaseRequest() {
             // The garbage collector frees the request.
+        }
+
+        @Override
+        public SaslServerAuthenticator login() {
+            return null;
+        }
+
+        @Override
+        public void refuseLogin(ApiMessage message, String reason) {
+            throw new IllegalStateException("There is no login to refuse: " + reason);
+        }
+
+        @Override
+        public boolean isTokenAuthenticated() {
+            return false;
+        }
+
+        @Override
+        public void onClientInformation(ClientInformation information) {
+            // Only metrics and logs use it.
+        }
+
+        @Override
+        public ClientInformation clientInformation() {
+            return ClientInformation.UNKNOWN;
         }
     }
 }
