@@ -151,6 +151,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        closeAfter(cause);
+    }
+
+    /**
+     * Closes the connection after an unexpected failure. Netty only logs a failure in a task of the event loop, and the
+     * client would wait for ever.
+     */
+    void closeAfter(Throwable cause) {
         if (cause instanceof IOException || cause.getCause() instanceof IOException) {
             LOG.debug("Connection {} with {} disconnected", id(), clientAddress(), cause);
         } else {
@@ -188,7 +196,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** A request has ended. Sends all responses that are next in order. */
     void onEnded(InFlightRequest request) {
-        request.complete();
+        try {
+            request.complete();
+            sendCompleted(request);
+        } catch (RuntimeException | Error e) {
+            closeAfter(e);
+        }
+        beginRequests();
+    }
+
+    private void sendCompleted(InFlightRequest request) {
         timer.onEnded(request, exclusive == request);
         if (exclusive == request) {
             exclusive = null;
@@ -205,7 +222,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             flushState = flushState.onScheduled();
             channel.eventLoop().execute(this);
         }
-        beginRequests();
     }
 
     /** The client has waited long enough after it had exceeded a quota. */
@@ -366,6 +382,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             gate.fail(e.getMessage());
         } catch (InvalidRequestException | SchemaException e) {
             closeFor("INVALID_REQUEST: " + e.getMessage());
+        } catch (RuntimeException | Error e) {
+            closeAfter(e);
         } finally {
             activity = activity.onDispatchComplete();
         }
@@ -378,11 +396,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             boolean taken = gate.takes(frame);
             passed = !taken;
             return taken;
-        } catch (LoginFailedException e) {
-            frame.release();
-            throw e;
         } finally {
             if (!passed) {
+                frame.release();
                 memory.ofArrivingFrame().release(accumulator.takeReservedBytes());
             }
         }
@@ -427,8 +443,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void onMemoryGranted() {
-        if (!state.isClosed() && accumulator.maybeGrow()) {
-            resumeRequests();
+        try {
+            if (!state.isClosed() && accumulator.maybeGrow()) {
+                resumeRequests();
+            }
+        } catch (RuntimeException | Error e) {
+            closeAfter(e);
         }
     }
 

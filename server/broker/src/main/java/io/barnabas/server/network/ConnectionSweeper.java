@@ -61,7 +61,12 @@ final class ConnectionSweeper implements Runnable {
         long now = time.nanoseconds();
         // A copy: closing a connection removes it.
         for (Connection connection : List.copyOf(connections)) {
-            connection.sweep(now);
+            try {
+                connection.sweep(now);
+            } catch (RuntimeException | Error e) {
+                // It would cancel the timer of all connections.
+                connection.closeAfter(e);
+            }
         }
     }
 

@@ -6,6 +6,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Times the requests of one connection for a {@link RequestObserver}. Reading the clock takes longer than counting, so it is read
@@ -13,6 +15,8 @@ import io.netty.channel.ChannelPromise;
  * responses of one flush are sent at the same time. Used on the event loop.
  */
 final class ConnectionTimer {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
+
     private final RequestObserver observer;
     private final Channel channel;
     private final Time time;
@@ -114,6 +118,11 @@ final class ConnectionTimer {
 
     private void end(TimedRequest request, long sentNs) {
         request.onSent(sentNs);
-        observer.onEnd(request);
+        try {
+            observer.onEnd(request);
+        } catch (RuntimeException | Error e) {
+            // The caller still has to send other responses, or to close the connection.
+            LOG.error("Could not count or log a {} request", request.context().apiKey(), e);
+        }
     }
 }

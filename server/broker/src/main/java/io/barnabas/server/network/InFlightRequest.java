@@ -353,7 +353,12 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
                     connection.id(),
                     cause);
         }
-        return handler.errorResponse(request, responseVersion(), error, message);
+        try {
+            return handler.errorResponse(request, responseVersion(), error, message);
+        } catch (RuntimeException | Error e) {
+            LOG.error("Could not create the error response to {}. Closing its connection", describe(), e);
+            return null;
+        }
     }
 
     /** Replaces the response that could not be written. */

@@ -167,7 +167,7 @@ final class LoginGate {
     /**
      * Decides about the next frame.
      *
-     * @return whether the frame was a token without a header. It belongs to this gate then, and to the caller otherwise
+     * @return whether the frame was a token without a header. If not, it is a request
      * @throws LoginFailedException if the frame is not allowed
      */
     boolean takes(ByteBuf frame) {
@@ -213,7 +213,6 @@ final class LoginGate {
     private void evaluate(ByteBuf frame) {
         byte[] token = new byte[frame.readableBytes()];
         frame.readBytes(token);
-        frame.release();
         next = Next.NOTHING;
         login.evaluate(token, channel.eventLoop(), step -> {
             if (step.refusal() == null) {

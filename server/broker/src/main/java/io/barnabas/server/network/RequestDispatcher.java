@@ -78,8 +78,8 @@ final class RequestDispatcher {
         if (!request.handler().keepsRequestBuffer()) {
             request.releaseRequest();
         }
-        connection.onBegun(request);
         try {
+            connection.onBegun(request);
             request.handler().handle(request, request.request());
         } catch (RuntimeException | Error e) {
             connection.onHandlerFailure(request, e);

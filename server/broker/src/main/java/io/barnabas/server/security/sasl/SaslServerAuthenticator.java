@@ -179,6 +179,10 @@ public final class SaslServerAuthenticator {
                     0,
                     "Authentication failed during authentication due to invalid credentials with SASL mechanism "
                             + mechanismName);
+        } catch (Error e) {
+            // On a login thread nothing else would answer the client.
+            LOG.error("Refusing a login by {} because it could not be checked", mechanismName, e);
+            return new Step(null, 0, "Authentication failed: the broker could not check the login");
         }
     }
 
@@ -193,7 +197,7 @@ public final class SaslServerAuthenticator {
         KafkaPrincipal newPrincipal;
         try {
             newPrincipal = mechanism.principal(server.getAuthorizationID());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.warn("Refusing a login because its name has no principal: {}", LogText.escape(e.getMessage()));
             state = State.FAILED;
             return new Step(null, 0, "Authentication failed: no rule gives this name a principal");

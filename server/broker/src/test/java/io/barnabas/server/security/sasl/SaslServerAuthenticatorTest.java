@@ -67,6 +67,28 @@ class SaslServerAuthenticatorTest {
     }
 
     @Test
+    void shouldRefuseALoginThatThrowsAnErrorOnALoginThread() {
+        // Given
+        SaslServers.Mechanism broken = new SaslServers.Mechanism(
+                () -> {
+                    throw new NoClassDefFoundError("thrown by a test");
+                },
+                true,
+                0,
+                name -> name);
+        SaslServerAuthenticator login =
+                new SaslServerAuthenticator(new SaslServers(Map.of("GSSAPI", broken)), Runnable::run, time);
+        List<Step> steps = new ArrayList<>();
+        // When
+        login.choose("GSSAPI");
+        login.evaluate(new byte[0], Runnable::run, steps::add);
+        // Then
+        assertEquals(
+                "Authentication failed: the broker could not check the login",
+                steps.get(0).refusal());
+    }
+
+    @Test
     void shouldRefuseAnotherPrincipal() throws SaslException {
         // Given
         logIn("alice", false);
