@@ -109,6 +109,25 @@ groups:
           summary: "{{ $labels.logDirectory }} of {{ $labels.instance }} will be full within 8 hours"
           description: "To see which partitions are large: bin/kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe"
 
+      - alert: KafkaFileDescriptorsLow
+        expr: process_open_fds{job=~".*kafka.*"} / process_max_fds > 0.7
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors"
+          description: >-
+            At 80% the broker refuses new partitions, and at 90% new connections. Raise its limit of open files: ulimit -n,
+            or LimitNOFILE with systemd.
+
+      - alert: KafkaFileDescriptorsExhausted
+        expr: sum by (job, instance) (increase(kafka_server_filedescriptors_refusals_total[10m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new partitions or connections because it has too few file descriptors"
+          description: >-
+            Raise its limit of open files, or stop the clients that have too many connections. Without a restart:
+            prlimit --pid PID --nofile=100000
+
   - name: kafka-clients
     rules:
       - alert: KafkaConsumerLagGrows

@@ -17,6 +17,9 @@ tests:
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 1+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 90-1x60}
+      - {series: 'process_open_fds{job="kafka",instance="b2"}', values: 750+0x60}
+      - {series: 'process_max_fds{job="kafka",instance="b2"}', values: 1000+0x60}
+      - {series: 'kafka_server_filedescriptors_refusals_total{job="kafka",instance="b2",use="log"}', values: 0+1x60}
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 0+0x60}
@@ -36,6 +39,8 @@ tests:
           - {labels: '{alertname="KafkaDiskFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskAlmostFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskFullSoon"}', value: 1}
+          - {labels: '{alertname="KafkaFileDescriptorsLow"}', value: 1}
+          - {labels: '{alertname="KafkaFileDescriptorsExhausted"}', value: 1}
           - {labels: '{alertname="KafkaConsumerLagGrows"}', value: 1}
           - {labels: '{alertname="KafkaConsumersMissing"}', value: 1}
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
@@ -55,6 +60,9 @@ tests:
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 0+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 900-1x60}
+      - {series: 'process_open_fds{job="kafka",instance="b2"}', values: 650+0x60}
+      - {series: 'process_max_fds{job="kafka",instance="b2"}', values: 1000+0x60}
+      - {series: 'kafka_server_filedescriptors_refusals_total{job="kafka",instance="b2",use="log"}', values: 3+0x60}
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 1+0x60}

@@ -13,6 +13,7 @@ import io.barnabas.server.request.RequestLogger;
 import io.barnabas.server.request.RequestMetrics;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.request.SlowRequestLogger;
+import io.barnabas.storage.space.FileDescriptors;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -113,6 +114,7 @@ final class Monitoring {
         server.register(view.brokerId(), clusterId, startTimeMs, broker.replicaManager()::forEachPartition);
         requests.registerAll();
         sockets.metrics().register(metrics);
+        FileDescriptors.PROCESS.register(metrics);
         QuotaMetrics quotas = new QuotaMetrics(metrics, broker.handlers().quotas());
         metrics.catchUp(TimeUnit.MILLISECONDS.toSeconds(Time.SYSTEM.milliseconds() - startTimeMs) / Meter.TICK_S);
         Runnable tick = () -> {

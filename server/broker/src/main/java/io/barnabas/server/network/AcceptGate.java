@@ -1,6 +1,8 @@
 package io.barnabas.server.network;
 
 import io.barnabas.server.quota.ConnectionRateQuota;
+import io.barnabas.storage.space.FileDescriptors;
+import io.barnabas.storage.space.FileDescriptors.Use;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * quota of their address (KIP-612). It stops
  * accepting while {@code max.connections} is reached or connections come too fast, and new ones then wait in the
  * kernel's backlog. Other brokers are always accepted if they have a listener of their own: a client's connection is
- * closed for them.
+ * closed for them. Any connection is refused if it would use the reserve of {@link FileDescriptors}.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.DataPlaneAcceptor");
@@ -74,7 +76,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             return;
         }
         InetAddress address = remote.getAddress();
-        int refusalMs = quotas.isForBrokers(listener) ? 0 : rates.admit(address);
+        boolean fromBroker = quotas.isForBrokers(listener);
+        if (!FileDescriptors.PROCESS.tryTake(fromBroker ? Use.BROKER_CONNECTION : Use.CLIENT_CONNECTION)) {
+            connection.unsafe().closeForcibly();
+            return;
+        }
+        int refusalMs = fromBroker ? 0 : rates.admit(address);
         if (refusalMs > 0) {
             metrics.refusalsMs.update(refusalMs);
             LOG.debug("Connections from {} exceed their quota. Closing one in {} ms", address, refusalMs);
@@ -86,12 +93,15 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
                     "Rejected connection from {}, address already has the configured maximum of {} connections.",
                     address,
                     quotas.maxConnectionsPerIp(address));
-            connection.unsafe().closeForcibly();
+            close(connection);
             return;
         }
         metrics.accepted.mark();
-        connection.closeFuture().addListener(future -> quotas.remove(listener, address));
-        if (quotas.isForBrokers(listener) && quotas.isExceeded()) {
+        connection.closeFuture().addListener(future -> {
+            FileDescriptors.PROCESS.release();
+            quotas.remove(listener, address);
+        });
+        if (fromBroker && quotas.isExceeded()) {
             closeIdleClient.run();
         }
         maybePause(ctx.channel());
@@ -100,20 +110,25 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        refused.forEach(connection -> connection.unsafe().closeForcibly());
+        refused.forEach(AcceptGate::close);
         refused.clear();
         ctx.fireChannelInactive();
     }
 
+    private static void close(Channel connection) {
+        connection.unsafe().closeForcibly();
+        FileDescriptors.PROCESS.release();
+    }
+
     private void closeLater(Channel server, Channel connection, int delayMs) {
         if (refused.size() >= MAX_REFUSED) {
-            connection.unsafe().closeForcibly();
+            close(connection);
             return;
         }
         refused.add(connection);
         Runnable close = () -> {
             if (refused.remove(connection)) {
-                connection.unsafe().closeForcibly();
+                close(connection);
             }
         };
         server.eventLoop().schedule(close, delayMs, TimeUnit.MILLISECONDS);

@@ -5,6 +5,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.space.DiskSpace;
+import io.barnabas.storage.space.FileDescriptors;
+import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -66,6 +68,11 @@ public final class LogDir implements AutoCloseable {
         return new DiskFullException(what + ": log directory " + path + " is full", cause);
     }
 
+    /** Creates the exception for work that has to wait for file descriptors. */
+    static DiskFullException withoutDescriptors(String what, IOException cause) {
+        return new DiskFullException(what + ": the broker has too few file descriptors", cause);
+    }
+
     public Path path() {
         return path;
     }
@@ -121,6 +128,10 @@ public final class LogDir implements AutoCloseable {
 
     /** Records that the disk has failed or is full. Returns the exception that the caller must throw. */
     public ApiException failed(String what, IOException cause) {
+        if (NoSpace.lacksDescriptors(cause)) {
+            FileDescriptors.PROCESS.warn(what + " in " + path);
+            return withoutDescriptors(what, cause);
+        }
         if (space.isBehind(cause)) {
             LOG.debug("{}; no room in log directory {}", what, path, cause);
             space.onNoSpace();

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.Time;
 import io.barnabas.storage.space.DiskSpace;
+import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ final class LogDirs {
     /** @throws IOException the failure, when it leaves no directory to serve from */
     void failAtStart(LogDir dir, IOException failure) throws IOException {
         dir.failed("Failed to create or validate data directory", failure);
-        if (areAllOffline()) {
+        if (areAllOffline() || NoSpace.lacksDescriptors(failure)) {
             throw failure;
         }
     }

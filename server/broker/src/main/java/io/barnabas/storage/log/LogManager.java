@@ -9,6 +9,8 @@ import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.space.FileDescriptors;
+import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +61,7 @@ public final class LogManager implements AutoCloseable {
 
     private volatile Runnable roomListener = () -> {};
     private volatile boolean refusedLogs;
+    private volatile boolean logsWaitForDescriptors;
 
     /** Null until {@link #startLoading}. */
     private volatile LogLoading loading;
@@ -148,6 +151,7 @@ public final class LogManager implements AutoCloseable {
      * @throws IOException the directories cannot be read
      */
     public void startLoading(Function<String, Map<String, String>> overrides) throws IOException {
+        FileDescriptors.PROCESS.checkLimit();
         lockLogDirs();
         configs.useOverrides(overrides);
         LOG.info(
@@ -308,17 +312,26 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Sets the listener for free disk space after logs could not be created. It must not block. */
+    /** Sets the listener for free disk space or file descriptors after logs could not be created. It must not block. */
     public void setRoomListener(Runnable listener) {
         roomListener = listener;
     }
 
-    /** Asks the volumes how much room is left. */
+    /** Asks the volumes how much room is left, and counts the file descriptors. */
     public void lookForRoom() {
+        FileDescriptors.PROCESS.count();
+        if (logsWaitForDescriptors && FileDescriptors.PROCESS.hasRoomForLogs()) {
+            logsWaitForDescriptors = false;
+            roomListener.run();
+        }
         dirs.lookForRoom();
     }
 
     private UnifiedLog create(TopicPartition tp) {
+        if (!FileDescriptors.PROCESS.tryTake(FileDescriptors.Use.LOG)) {
+            logsWaitForDescriptors = true;
+            throw LogDir.withoutDescriptors("A log for " + tp + " cannot be created", null);
+        }
         LogDir preferred = futureLogs.takePreferred(tp);
         LogDir dir = preferred == null || preferred.isOffline() ? emptiestLogDir() : preferred;
         Path directory = dir.path().resolve(LogFileNames.directoryName(tp));
@@ -339,6 +352,9 @@ public final class LogManager implements AutoCloseable {
             return log;
         } catch (IOException e) {
             refusedLogs = true;
+            if (NoSpace.lacksDescriptors(e)) {
+                logsWaitForDescriptors = true;
+            }
             throw dir.failed("Error while creating log for " + tp, e);
         }
     }

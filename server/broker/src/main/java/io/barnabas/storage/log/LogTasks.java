@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class LogTasks {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** A volume is asked how much room is left: one system call. */
+    /** A volume is asked how much room is left, and the file descriptors are counted. */
     private static final long LOOK_FOR_ROOM_MS = 1_000;
 
     private final LogManagerSettings settings;

@@ -49,7 +49,15 @@ final class LogTopicId {
             }
             unflushed = false;
         }
-        file.flush();
+        try {
+            file.flush();
+        } catch (IOException e) {
+            // Without a file descriptor, the next flush has to try again.
+            synchronized (this) {
+                unflushed = true;
+            }
+            throw e;
+        }
     }
 
     /** Follows a rename of the partition's directory that has already happened. */

@@ -1,6 +1,10 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.space.FileDescriptors;
+import io.barnabas.storage.space.NoSpace;
+import io.barnabas.storage.space.NoSpace.ForceFailedException;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -9,6 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Deletes records at the end of a log that the partition's leader does not have. */
 final class LogTruncation {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
+    private static final int MIN_FREE_DESCRIPTORS = 8;
 
     private final LogState log;
     private final LocalLog local;
@@ -36,6 +41,7 @@ final class LogTruncation {
                 log.epochs.truncateFromEnd(log.logEndOffset());
                 return;
             }
+            throwIfShortOfDescriptors();
             LOG.info("{} Truncating to offset {}", local.logIdent(), targetOffset);
             if (local.segments().first().baseOffset() > targetOffset) {
                 restartAt(targetOffset);
@@ -48,8 +54,7 @@ final class LogTruncation {
             }
             onTruncated(targetOffset);
         } catch (IOException e) {
-            throw log.failed(
-                    "Error while truncating log to offset " + targetOffset + " for " + log.topicPartition(), e);
+            throw failed("Error while truncating log to offset " + targetOffset + " for " + log.topicPartition(), e);
         } finally {
             log.lock.unlock();
         }
@@ -59,10 +64,11 @@ final class LogTruncation {
     void truncateFullyAndStartAt(long newOffset) {
         log.lock.lock();
         try {
+            throwIfShortOfDescriptors();
             LOG.info("{} Truncate and start at offset {}", local.logIdent(), newOffset);
             restartAt(newOffset);
         } catch (IOException e) {
-            throw log.failed("Error while truncating the entire log for " + log.topicPartition(), e);
+            throw failed("Error while truncating the entire log for " + log.topicPartition(), e);
         } finally {
             log.lock.unlock();
         }
@@ -78,6 +84,18 @@ final class LogTruncation {
         } finally {
             log.lock.unlock();
         }
+    }
+
+    private void throwIfShortOfDescriptors() {
+        if (FileDescriptors.PROCESS.free() < MIN_FREE_DESCRIPTORS) {
+            throw LogDir.withoutDescriptors("The log of " + log.topicPartition() + " cannot be truncated", null);
+        }
+    }
+
+    /** A truncation that has begun cannot wait for file descriptors: segments, indexes and producers no longer match. */
+    private ApiException failed(String what, IOException cause) {
+        return log.failed(
+                what, NoSpace.lacksDescriptors(cause) ? new ForceFailedException(cause.toString(), cause) : cause);
     }
 
     private void restartAt(long newOffset) throws IOException {

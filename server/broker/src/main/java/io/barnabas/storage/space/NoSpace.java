@@ -2,7 +2,7 @@ package io.barnabas.storage.space;
 
 import java.io.IOException;
 
-/** Recognises errors of the operating system that mean a full volume or an exceeded quota and not a broken disk. */
+/** Recognises errors of the operating system that mean a lack of disk space or file descriptors, and not a broken disk. */
 public final class NoSpace {
     private static final int MAX_CAUSES = 8;
 
@@ -17,16 +17,30 @@ public final class NoSpace {
 
     private NoSpace() {}
 
-    /** Whether a write, or the creation of a file, found no room. Judged by the system's words (ENOSPC, EDQUOT). */
+    /**
+     * Whether a write, or the creation of a file, found no room and can be repeated later. Judged by the system's words
+     * (ENOSPC, EDQUOT, or those of {@link #lacksDescriptors}).
+     */
     public static boolean isIn(IOException failure) {
+        return says(failure, "No space left on device")
+                || says(failure, "Disk quota exceeded")
+                || lacksDescriptors(failure);
+    }
+
+    /** Whether a file could not be opened because the process or the system has too many open (EMFILE, ENFILE). */
+    public static boolean lacksDescriptors(IOException failure) {
+        // The second text is that of musl.
+        return says(failure, "Too many open files") || says(failure, "No file descriptors available");
+    }
+
+    private static boolean says(IOException failure, String text) {
         if (isForce(failure)) {
             return false;
         }
         Throwable each = failure;
         for (int i = 0; each != null && i < MAX_CAUSES; i++) {
             String message = each.getMessage();
-            if (message != null
-                    && (message.contains("No space left on device") || message.contains("Disk quota exceeded"))) {
+            if (message != null && message.contains(text)) {
                 return true;
             }
             each = each.getCause();

@@ -82,13 +82,19 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     public RunningProcess launchBroker(String... overrides) {
+        return launchBroker(List.of(), overrides);
+    }
+
+    /** @param prefix the words before the command, for example to set a limit */
+    RunningProcess launchBroker(List<String> prefix, String... overrides) {
         List<String> arguments = new ArrayList<>();
         arguments.add(brokerProperties().toString());
         for (String override : overrides) {
             arguments.add("--override");
             arguments.add(override);
         }
-        broker = Installation.start(work, brokerEnvironment, "kafka-server-start.sh", arguments.toArray(String[]::new));
+        broker = Installation.start(
+                work, prefix, brokerEnvironment, "kafka-server-start.sh", arguments.toArray(String[]::new));
         return broker;
     }
 

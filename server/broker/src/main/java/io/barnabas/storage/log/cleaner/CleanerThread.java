@@ -136,7 +136,7 @@ final class CleanerThread {
         String where = "Failed to clean up log for " + log.topicPartition() + " in dir " + log.logDir();
         ApiException consequence = log.logDir().failed(where + " due to IOException", failure);
         if (consequence instanceof DiskFullException) {
-            LOG.warn("{}: no disk space for the cleaned segments. Retrying later", where);
+            LOG.warn("{}: no disk space or file descriptors for the cleaned segments. Retrying later", where);
         } else {
             LOG.error("{}", consequence.getMessage());
         }

@@ -186,7 +186,13 @@ public final class LeaderEpochFileCache {
         if (dirty) {
             writeIfStale();
             dirty = false;
-            checkpoint.flush();
+            try {
+                checkpoint.flush();
+            } catch (IOException e) {
+                // Without a file descriptor, the next flush has to try again.
+                dirty = true;
+                throw e;
+            }
         }
     }
 
@@ -214,7 +220,10 @@ public final class LeaderEpochFileCache {
             }
             // The batches contain the same epochs, and no recovery point moves before the file is written.
             stale = true;
-            LOG.warn("[LeaderEpochCache {}] No disk space to write the leader epochs. Retrying later", topicPartition);
+            LOG.warn(
+                    "[LeaderEpochCache {}] Could not write the leader epochs: {}. Retrying later",
+                    topicPartition,
+                    e.getMessage());
         }
     }
 

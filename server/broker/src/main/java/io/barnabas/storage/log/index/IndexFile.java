@@ -155,6 +155,12 @@ abstract class IndexFile {
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
+        } catch (IOException e) {
+            // Without a file descriptor, the next flush has to try again.
+            synchronized (this) {
+                synced = false;
+            }
+            throw e;
         }
     }
 

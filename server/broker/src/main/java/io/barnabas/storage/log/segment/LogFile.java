@@ -149,8 +149,10 @@ final class LogFile {
     }
 
     void force() throws IOException {
+        // A failure to open the file loses no data, unlike a failed fsync.
+        FileChannel open = channel();
         try {
-            channel().force(true);
+            open.force(true);
         } catch (ClosedChannelException e) {
             throw e;
         } catch (IOException e) {

@@ -11,6 +11,7 @@ import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TimeIndex;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import io.barnabas.storage.log.index.TransactionIndex;
+import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +154,8 @@ public final class LogSegment {
     public int append(List<MemoryRecords> records) throws IOException {
         int start = log.size();
         int position = start;
+        // May open the time index. After the write, a failure would leave records beyond the end of the log.
+        maxTimestampSoFar();
         appended = true;
         log.append(records);
         RecentBatches recent = recentBatches == null ? new RecentBatches() : recentBatches;
@@ -185,9 +188,17 @@ public final class LogSegment {
         }
         // A full index makes the next append roll the segment, but the index can become full within one append.
         if (bytesSinceLastIndexEntry > config.indexIntervalBytes() && !offsetIndex.isFull() && !timeIndex.isFull()) {
-            offsetIndex.append(lastOffset, position);
-            timeIndex.maybeAppend(maxTimestampSoFar(), false);
-            bytesSinceLastIndexEntry = 0;
+            try {
+                // In this order, because recovery trusts the time index as far as the offset index goes.
+                timeIndex.maybeAppend(maxTimestampSoFar(), false);
+                offsetIndex.append(lastOffset, position);
+                bytesSinceLastIndexEntry = 0;
+            } catch (IOException e) {
+                // The indexes are sparse, so a later batch can get the entry.
+                if (!NoSpace.lacksDescriptors(e)) {
+                    throw e;
+                }
+            }
         }
         bytesSinceLastIndexEntry += size;
     }
