@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.InvalidFrameException;
 import io.barnabas.common.protocol.SchemaException;
@@ -165,6 +166,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             LOG.error("Closing connection {} with {} because of an exception", id(), clientAddress(), cause);
         }
         close();
+        Failures.triage(cause);
     }
 
     /** The scheduled flush. It sends all responses of this iteration of the event loop together. */

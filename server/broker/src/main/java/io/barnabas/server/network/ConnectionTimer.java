@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.RequestObserver;
 import io.netty.buffer.Unpooled;
@@ -122,7 +123,7 @@ final class ConnectionTimer {
             observer.onEnd(request);
         } catch (RuntimeException | Error e) {
             // The caller still has to send other responses, or to close the connection.
-            LOG.error("Could not count or log a {} request", request.context().apiKey(), e);
+            LOG.error("Could not count or log a {} request", request.context().apiKey(), Failures.triage(e));
         }
     }
 }

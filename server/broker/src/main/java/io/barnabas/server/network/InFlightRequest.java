@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -356,7 +357,10 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         try {
             return handler.errorResponse(request, responseVersion(), error, message);
         } catch (RuntimeException | Error e) {
-            LOG.error("Could not create the error response to {}. Closing its connection", describe(), e);
+            LOG.error(
+                    "Could not create the error response to {}. Closing its connection",
+                    describe(),
+                    Failures.triage(e));
             return null;
         }
     }

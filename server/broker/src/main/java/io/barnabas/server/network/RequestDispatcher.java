@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ApiMessages;
@@ -83,6 +84,7 @@ final class RequestDispatcher {
             request.handler().handle(request, request.request());
         } catch (RuntimeException | Error e) {
             connection.onHandlerFailure(request, e);
+            Failures.triage(e);
         }
         request.onHandled();
         if (!request.isEnded()) {
