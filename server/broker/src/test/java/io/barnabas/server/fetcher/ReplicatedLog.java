@@ -23,6 +23,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.server.replica.LogManagerLogs;
 import io.barnabas.server.replica.ManualLoop;
+import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
@@ -67,7 +68,7 @@ final class ReplicatedLog {
             manager = new LogManager(
                     LogManagerSettings.defaults(List.of(directory)), LogConfig.of(CONFIG), scheduler, Time.SYSTEM);
             manager.startup(topic -> Map.of());
-            PartitionLog log = new LogManagerLogs(manager, null).getOrCreate(TP, ID, true);
+            PartitionLog log = new LogManagerLogs(manager, new TopicOverrides(null, 1)).getOrCreate(TP, ID, true);
             replica = new FetcherFixture.Owned(TP, log);
             broker = new FetcherFixture(versions, 1, FollowerThrottle.NONE);
             broker.owned.put(TP, replica);
