@@ -99,6 +99,7 @@ class MBeansIT {
                     "Apache has these from the first time-out on.",
                     "type=DelayedDeleteRecordsMetrics,name=ExpiresPerSec is additional",
                     "type=DelayedProduceMetrics,name=ExpiresPerSec is additional"),
+            new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("The memory for requests is always limited.", "name=MemoryPoolAvailable Value"),
             new Omission("The number of metrics.", "type=kafka-metrics-count count"),
             new Omission(
