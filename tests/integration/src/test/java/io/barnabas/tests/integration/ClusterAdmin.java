@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
@@ -102,6 +103,12 @@ public final class ClusterAdmin implements AutoCloseable {
                                 && !info.leader().isEmpty()
                                 && info.isr().size() == replicas),
                 () -> describe(topic) + "\n" + cluster.state());
+    }
+
+    /** Waits until the leader answers for the partition. Metadata can name a leader that has not created its log yet. */
+    public void awaitServed(String topic, int partition) {
+        get(admin.listOffsets(Map.of(new TopicPartition(topic, partition), OffsetSpec.latest()))
+                .all());
     }
 
     public void awaitLeader(String topic, int partition, int broker) {
