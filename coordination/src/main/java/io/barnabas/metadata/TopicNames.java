@@ -2,7 +2,8 @@ package io.barnabas.metadata;
 
 /** Checks topic names. */
 public final class TopicNames {
-    private static final int MAX_LENGTH = 249;
+    /** The longest name, in characters. */
+    public static final int MAX_LENGTH = 249;
 
     private TopicNames() {}
 

@@ -53,6 +53,13 @@ public final class InMemoryLog extends FakePartitionLog {
         return producers == null ? null : producers.startVerification(producerId, producerEpoch, sequence, 0);
     }
 
+    @Override
+    public void awaitRetry(long producerId, short producerEpoch, int sequence) {
+        if (producers != null) {
+            producers.awaitRetry(producerId, producerEpoch, sequence, 0);
+        }
+    }
+
     /** What the last append of the leader depended on. */
     public AppendContext lastContext() {
         return lastContext;

@@ -1,7 +1,6 @@
 package io.barnabas.simulation;
 
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
@@ -145,8 +144,8 @@ class BrokenLog implements PartitionLog {
     }
 
     @Override
-    public void awaitRetry(RecordBatch batch) {
-        log.awaitRetry(batch);
+    public void awaitRetry(long producerId, short producerEpoch, int sequence) {
+        log.awaitRetry(producerId, producerEpoch, sequence);
     }
 
     @Override

@@ -23,7 +23,7 @@ final class HostedPartition implements OwnedPartition {
     private final WaitList deleteWaits = new WaitList();
     private final AppendQueue appends = new AppendQueue(this);
     private final PendingVerifications verifications = new PendingVerifications(this);
-    private final List<AppendCheck> checks = List.of(new PendingSchemas(this), verifications);
+    private final List<AppendCheck> checks;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -32,8 +32,15 @@ final class HostedPartition implements OwnedPartition {
      * @param owner runs the partition's events
      * @param traffic counts its records, with those of the topic's other partitions
      * @param listener notified of roles and high watermarks; may be null
+     * @param firstCheck of every append, shared by all partitions
      */
-    HostedPartition(Partition partition, PartitionOwner owner, TopicTraffic traffic, PartitionListener listener) {
+    HostedPartition(
+            Partition partition,
+            PartitionOwner owner,
+            TopicTraffic traffic,
+            PartitionListener listener,
+            AppendCheck firstCheck) {
+        this.checks = List.of(firstCheck, new PendingSchemas(this), verifications);
         this.traffic = traffic;
         this.partition = partition;
         this.owner = owner;

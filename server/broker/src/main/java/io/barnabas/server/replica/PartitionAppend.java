@@ -74,6 +74,14 @@ public final class PartitionAppend {
     public void refuse(Errors reason, String message) {
         error = reason;
         failure = message == null ? null : new ApiException(reason, message);
+        release();
+    }
+
+    /** The append has its result. */
+    private void release() {
+        if (error != Errors.NONE) {
+            operation.onRefused(this);
+        }
         records = null;
     }
 
@@ -155,7 +163,7 @@ public final class PartitionAppend {
         if (result instanceof AppendCheck.Reject reject) {
             error = reject.reason().error();
             failure = reject.reason();
-            records = null;
+            release();
             tellOperation();
         }
         return result == AppendCheck.Step.CONTINUE;
@@ -246,7 +254,6 @@ public final class PartitionAppend {
     }
 
     private void finish(LeaderAppend batch, int epoch) {
-        records = null;
         leaderEpoch = epoch;
         try {
             info = batch.infoOrThrow();
@@ -257,6 +264,7 @@ public final class PartitionAppend {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);
             error = Errors.UNKNOWN_SERVER_ERROR;
         }
+        release();
         tellOperation();
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.cluster.Leader;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
@@ -92,8 +93,11 @@ final class PendingSchemas implements AppendCheck {
     }
 
     private Result reject(PartitionAppend append, ApiException refusal) {
-        if (refusal.error() != Errors.INVALID_RECORD && hosted.partition().state() instanceof Leader) {
-            hosted.partition().log().awaitRetry(append.records().firstBatch());
+        RecordBatch batch = refusal.error() == Errors.INVALID_RECORD
+                ? null
+                : append.records().firstBatch();
+        if (batch != null && batch.hasProducerId() && hosted.partition().state() instanceof Leader) {
+            hosted.partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
         }
         hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
         hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);

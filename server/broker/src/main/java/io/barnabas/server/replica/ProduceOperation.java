@@ -30,6 +30,7 @@ public abstract class ProduceOperation {
 
     private RequestTimer timer;
     private WaitCounter counter;
+    private RefusedFirstBatches refusals;
     private TransactionCheck check;
     private SchemaIds schemaIds;
 
@@ -125,10 +126,18 @@ public abstract class ProduceOperation {
     protected abstract boolean isAbandoned();
 
     /** Begins; called by ReplicaManager. */
-    final void begin(RequestTimer requestTimer, WaitCounter waits) {
+    final void begin(RequestTimer requestTimer, WaitCounter waits, RefusedFirstBatches refusedFirstBatches) {
+        refusals = refusedFirstBatches;
         timer = requestTimer;
         counter = waits;
         remaining.addAndGet(appends.size());
+    }
+
+    /** Refusals before {@link #begin} do not count: they are about the request itself, so a retry would fail too. */
+    final void onRefused(PartitionAppend append) {
+        if (refusals != null) {
+            refusals.onRefused(append);
+        }
     }
 
     /** Called when one append has finished, and once when the caller has submitted all of them. */

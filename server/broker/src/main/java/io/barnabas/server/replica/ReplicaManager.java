@@ -53,6 +53,7 @@ public final class ReplicaManager {
     private final LogDirMoves logDirMoves;
     private final BrokerTraffic traffic;
     private final WaitCounter.All waits;
+    private final RefusedFirstBatches refusedFirstBatches;
     private final long lagTimeMaxMs;
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
     private final List<Consumer<String>> topicDeletionListeners = new CopyOnWriteArrayList<>();
@@ -89,6 +90,7 @@ public final class ReplicaManager {
         this.isrManager = new IsrManager(config, peers, metrics);
         this.logDirMoves = new LogDirMoves(logs, peers.alterLogDirsQuota(), metrics);
         LongSupplier nowMs = steady(time);
+        this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
         this.traffic = new BrokerTraffic(metrics);
         this.waits = WaitCounter.All.register(metrics);
@@ -108,7 +110,8 @@ public final class ReplicaManager {
                         new Partition(tp, config.brokerId(), config.replicaLagTimeMaxMs(), nowMs, this::isAlive),
                         new PartitionOwner(networkThreads, time::nanoseconds),
                         partitions.trafficOf(tp.topic(), traffic),
-                        partitionListeners.get(tp.topic())));
+                        partitionListeners.get(tp.topic()),
+                        refusedFirstBatches));
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waiting, peers.fetchers());
     }
 
@@ -202,7 +205,7 @@ public final class ReplicaManager {
 
     /** Appends the records of a Produce request and notifies the operation when it is complete. Never blocks. */
     public void appendRecords(ProduceOperation operation) {
-        operation.begin(timer, waits.produce());
+        operation.begin(timer, waits.produce(), refusedFirstBatches);
         List<PartitionAppend> appends = operation.appends();
         for (int i = 0; i < appends.size(); i++) {
             PartitionAppend append = appends.get(i);

@@ -2,7 +2,6 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
@@ -128,8 +127,8 @@ public interface PartitionLog {
     /** max.message.bytes of the topic. */
     int maxMessageBytes();
 
-    /** A producer's batch was refused for the moment. Later ones must not be written before it. */
-    void awaitRetry(RecordBatch batch);
+    /** The producer's batch with this sequence number was refused for the moment. Later ones must not be written before it. */
+    void awaitRetry(long producerId, short producerEpoch, int sequence);
 
     /** Bytes in all segments. */
     long size();

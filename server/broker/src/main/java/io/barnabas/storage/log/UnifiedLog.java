@@ -6,7 +6,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
@@ -414,10 +413,16 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
-    public void awaitRetry(RecordBatch batch) {
+    public void awaitRetry(long producerId, short producerEpoch, int sequence) {
         state.lock.lock();
         try {
-            state.producers.manager().awaitRetry(batch, local.context().time().milliseconds());
+            state.producers
+                    .manager()
+                    .awaitRetry(
+                            producerId,
+                            producerEpoch,
+                            sequence,
+                            local.context().time().milliseconds());
         } finally {
             state.lock.unlock();
         }

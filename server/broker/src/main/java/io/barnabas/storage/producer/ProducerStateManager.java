@@ -78,12 +78,12 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Records that a producer's batch was refused with a retriable error. Its later batches are refused until the retry arrives.
-     * Otherwise they could be written first if the producer is unknown.
+     * Records that a producer's batch was refused with a retriable error. If the producer is unknown, its later batches
+     * are refused until the retry arrives. For a known producer, the sequence numbers ensure that.
      */
-    public void awaitRetry(RecordBatch batch, long nowMs) {
-        if (batch.hasProducerId()) {
-            retries.start(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), nowMs);
+    public void awaitRetry(long producerId, short producerEpoch, int sequence, long nowMs) {
+        if (!producers.containsKey(producerId)) {
+            retries.start(producerId, producerEpoch, sequence, nowMs);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
@@ -34,7 +33,7 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
-    public void awaitRetry(RecordBatch batch) {}
+    public void awaitRetry(long producerId, short producerEpoch, int sequence) {}
 
     @Override
     public long size() {

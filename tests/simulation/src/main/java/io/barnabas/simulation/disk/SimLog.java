@@ -358,8 +358,8 @@ public final class SimLog implements PartitionLog {
     }
 
     @Override
-    public void awaitRetry(RecordBatch batch) {
-        producers.manager().awaitRetry(batch, time.milliseconds());
+    public void awaitRetry(long producerId, short producerEpoch, int sequence) {
+        producers.manager().awaitRetry(producerId, producerEpoch, sequence, time.milliseconds());
     }
 
     @Override

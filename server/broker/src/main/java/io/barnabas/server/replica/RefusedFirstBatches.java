@@ -1,0 +1,72 @@
+package io.barnabas.server.replica;
+
+import io.barnabas.cluster.Leader;
+import io.barnabas.cluster.Partition;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.metadata.TopicNames;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps a producer's second batch from overtaking its first one, which this broker has refused with a retriable error.
+ * A log accepts any sequence number from an unknown producer. It would then refuse every retry of the first batch,
+ * until the batch expires in the producer. This typically happens just before the leader of a new topic gets its role.
+ *
+ * <p>One for all partitions, because a partition may not be hosted yet. Thread-safe.
+ */
+final class RefusedFirstBatches implements AppendCheck {
+    /** Many entries are never used, because their producers go to other brokers. All are dropped at either limit. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    /** The default of the producer's delivery.timeout.ms. */
+    private static final long MAX_QUIET_MS = 120_000;
+
+    private record Key(String topic, int partition, long producerId) {}
+
+    private final Set<Key> refused = ConcurrentHashMap.newKeySet();
+    private final LongSupplier nowMs;
+    private volatile long lastRefusalMs;
+
+    RefusedFirstBatches(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    /** Call before the append's records are released, and before the connection's next batch is checked. */
+    void onRefused(PartitionAppend append) {
+        RecordBatch batch = append.error().retriable() && append.records() != null
+                ? append.records().firstBatch()
+                : null;
+        if (batch == null
+                || !batch.hasProducerId()
+                || batch.baseSequence() != 0
+                || append.topic().length() > TopicNames.MAX_LENGTH) {
+            return;
+        }
+        if (refused.size() >= MAX_ENTRIES) {
+            refused.clear();
+        }
+        lastRefusalMs = nowMs.getAsLong();
+        refused.add(new Key(append.topic(), append.partition(), batch.producerId()));
+    }
+
+    /** Hands the refusal over to the log, which knows the producers. */
+    @Override
+    public Result check(PartitionAppend append) {
+        if (refused.isEmpty()) {
+            return Step.CONTINUE;
+        }
+        if (nowMs.getAsLong() - lastRefusalMs > MAX_QUIET_MS) {
+            refused.clear();
+        }
+        Partition partition = append.hosted().partition();
+        RecordBatch batch = append.records().firstBatch();
+        if (batch != null
+                && batch.hasProducerId()
+                && partition.state() instanceof Leader
+                && refused.remove(new Key(append.topic(), append.partition(), batch.producerId()))) {
+            partition.log().awaitRetry(batch.producerId(), batch.producerEpoch(), 0);
+        }
+        return Step.CONTINUE;
+    }
+}
