@@ -53,7 +53,7 @@ class StartStopIT {
     }
 
     @Test
-    void shouldBeFoundByPs() {
+    void shouldBeFoundByPs() throws IOException {
         try (LocalCluster cluster = LocalCluster.started(work)) {
             String brokerLine = commandLine(cluster.broker());
             assertTrue(brokerLine.contains(" kafka.Kafka "), brokerLine);
@@ -61,10 +61,10 @@ class StartStopIT {
         }
     }
 
-    private static String commandLine(RunningProcess process) {
-        return ProcessHandle.of(process.pid())
-                .flatMap(handle -> handle.info().commandLine())
-                .orElse("");
+    /** Reads what ps reads. ProcessHandle cuts the line after 4 KiB, and the class path is longer in a deep folder. */
+    private static String commandLine(RunningProcess process) throws IOException {
+        return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+                .replace('\0', ' ');
     }
 
     @Test
