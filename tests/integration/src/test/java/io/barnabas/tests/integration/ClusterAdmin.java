@@ -78,6 +78,7 @@ public final class ClusterAdmin implements AutoCloseable {
             }
         }
         awaitInSync(topic.name(), replicas);
+        awaitServed(topic.name());
     }
 
     public Map<Integer, TopicPartitionInfo> describe(String topic) {
@@ -105,10 +106,22 @@ public final class ClusterAdmin implements AutoCloseable {
                 () -> describe(topic) + "\n" + cluster.state());
     }
 
-    /** Waits until the leader answers for the partition. Metadata can name a leader that has not created its log yet. */
-    public void awaitServed(String topic, int partition) {
-        get(admin.listOffsets(Map.of(new TopicPartition(topic, partition), OffsetSpec.latest()))
-                .all());
+    /**
+     * Metadata can name a leader that has not created its log yet. If Apache's broker gets ready between a new producer's first
+     * two batches, it takes the second and never the first.
+     */
+    private void awaitServed(String topic) {
+        // The admin client does not retry if it asks a broker that does not know the topic yet.
+        Await.until(
+                "the leaders of " + topic + " answer",
+                LIMIT,
+                () -> !get(admin.listOffsets(describe(topic).keySet().stream()
+                                        .collect(Collectors.toMap(
+                                                partition -> new TopicPartition(topic, partition),
+                                                partition -> OffsetSpec.latest())))
+                                .all())
+                        .isEmpty(),
+                cluster::state);
     }
 
     public void awaitLeader(String topic, int partition, int broker) {

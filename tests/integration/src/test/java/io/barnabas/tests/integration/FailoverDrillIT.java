@@ -154,8 +154,6 @@ class FailoverDrillIT {
 
     private void produceTo(String topic, List<Integer> replicas) {
         admin.create(topic, List.of(replicas));
-        // A leader that gets ready between a new producer's first two batches takes the second, and never the first.
-        admin.awaitServed(topic, 0);
         SteadyProducer producer = SteadyProducer.apache(cluster.bootstrap(), topic, 1, 50);
         producers.put(topic, producer);
         producer.awaitMore(20, cluster);
