@@ -44,7 +44,8 @@ class RecoveryIT {
                         .all());
                 writer.send(FLUSHED);
                 writer.assertAllAcknowledged(cluster.broker());
-                awaitRecoveryPoints(cluster, FLUSHED / PARTITIONS / 2);
+                // The limit of unflushed bytes is 125 records. With less flushed, the recovery would rightly read more.
+                awaitRecoveryPoints(cluster, FLUSHED / PARTITIONS - 125);
 
                 // Kill the broker under load, damage the ends of its logs, and kill it again during recovery.
                 writer.send(1000);
