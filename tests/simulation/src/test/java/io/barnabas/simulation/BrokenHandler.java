@@ -49,8 +49,8 @@ record BrokenHandler(RequestHandler<ApiMessage> handler, Predicate<ApiMessage> h
     }
 
     @Override
-    public boolean pipelined() {
-        return handler.pipelined();
+    public boolean pipelined(ApiMessage request) {
+        return handler.pipelined(request);
     }
 
     @Override

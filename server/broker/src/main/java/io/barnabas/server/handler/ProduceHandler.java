@@ -73,9 +73,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         return 11;
     }
 
+    /** With acks=0, only the answer to its next request can tell a producer that its records are written. */
     @Override
-    public boolean pipelined() {
-        return true;
+    public boolean pipelined(ProduceRequestData request) {
+        return request.acks() != 0;
     }
 
     @Override

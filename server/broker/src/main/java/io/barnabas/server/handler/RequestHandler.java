@@ -42,7 +42,7 @@ public interface RequestHandler<Q extends ApiMessage> {
      * Return true only if the handler fixes the order of its effects before it returns. Responses are still sent in the order of
      * the requests.
      */
-    default boolean pipelined() {
+    default boolean pipelined(Q request) {
         return false;
     }
 

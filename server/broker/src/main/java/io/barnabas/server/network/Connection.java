@@ -182,7 +182,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         metrics.onReceived();
         receiveAllocator.onRequest();
         request.begin(services.handlers(), services.time());
-        if (!request.handler().pipelined() || request.isDelaying()) {
+        if (!request.handler().pipelined(request.request()) || request.isDelaying()) {
             exclusive = request;
         }
     }

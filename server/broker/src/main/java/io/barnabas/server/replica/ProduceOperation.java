@@ -94,8 +94,8 @@ public abstract class ProduceOperation {
     }
 
     /**
-     * Runs a task at the end of this iteration of the event loop. With acks=0 that is too late: a producer may request
-     * the log's end on the same connection, and has no other way to learn that its records are written.
+     * Runs a task at the end of this iteration of the event loop. With acks=0 it runs at once, because the connection's
+     * next request waits for this one.
      */
     Executor turnEnd() {
         return requiredAcks == 0 ? Runnable::run : loop;

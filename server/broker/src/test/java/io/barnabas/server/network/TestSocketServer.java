@@ -198,6 +198,11 @@ final class TestSocketServer implements AutoCloseable {
     private record TestHandler(ApiKeys apiKey, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body)
             implements RequestHandler<ApiMessage> {
         @Override
+        public boolean pipelined(ApiMessage request) {
+            return pipelined;
+        }
+
+        @Override
         public void handle(RequestContext context, ApiMessage request) {
             body.accept(context, request);
         }

@@ -97,7 +97,7 @@ public final class ServerEnd implements SimConnection.End {
         ApiMessage request = Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         Context context = new Context(frame, handler, request);
         unanswered.add(context);
-        if (!handler.pipelined() || context.usage != null && context.usage.isDelayed()) {
+        if (!handler.pipelined(request) || context.usage != null && context.usage.isDelayed()) {
             blocking = context;
         }
         try {
