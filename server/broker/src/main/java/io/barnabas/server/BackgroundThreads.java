@@ -15,6 +15,7 @@ final class BackgroundThreads {
     private static final long STOP_LIMIT_S = 10;
 
     private final ScheduledThreadPoolExecutor scheduler = named("kafka-scheduler");
+    private final ScheduledThreadPoolExecutor logScheduler = named("log-scheduler");
     private final ScheduledThreadPoolExecutor stateChanges = named("replica-state-changes");
     private final ScheduledThreadPoolExecutor coordinatorTimers = named("group-coordinator-timer");
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
@@ -34,6 +35,7 @@ final class BackgroundThreads {
     BrokerExecutors executors(Executor networkThreads) {
         return new BrokerExecutors(
                 scheduler,
+                logScheduler,
                 stateChanges,
                 coordinatorTimers,
                 groupLoader,
@@ -42,15 +44,20 @@ final class BackgroundThreads {
                 networkThreads);
     }
 
-    /** Flush, retention, deletion, checkpoints. */
+    /** See {@link BrokerExecutors#scheduler}. */
     ScheduledExecutorService scheduler() {
         return scheduler;
     }
 
+    /** See {@link BrokerExecutors#logScheduler}. */
+    ScheduledExecutorService logScheduler() {
+        return logScheduler;
+    }
+
     /** Lets running tasks finish, drops the others. */
     void stop() {
-        List<ScheduledThreadPoolExecutor> all =
-                List.of(scheduler, stateChanges, coordinatorTimers, groupLoader, transactionLoader, conversions);
+        List<ScheduledThreadPoolExecutor> all = List.of(
+                scheduler, logScheduler, stateChanges, coordinatorTimers, groupLoader, transactionLoader, conversions);
         all.forEach(ScheduledThreadPoolExecutor::shutdown);
         try {
             boolean done = true;

@@ -303,7 +303,7 @@ public final class Broker {
 
     /** Takes part in controller elections and starts periodic tasks. Call once, when the broker is registered. */
     public void start() {
-        ScheduledExecutorService scheduler = ports.executors().scheduler();
+        ScheduledExecutorService logScheduler = ports.executors().logScheduler();
         // Before the first LeaderAndIsr request.
         ports.logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::askForRoles));
         ports.logs().setRoomListener(this::askForRoles);
@@ -322,11 +322,11 @@ public final class Broker {
         if (delegationTokens != null) {
             delegationTokens.start(controller::isActive);
         }
-        replicaManager.start(scheduler);
+        replicaManager.start(ports.executors().scheduler(), logScheduler);
         ports.coordination().startFailureDetection(config.failureDetection());
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
         if (checkpointMs > 0) {
-            scheduler.scheduleWithFixedDelay(
+            logScheduler.scheduleWithFixedDelay(
                     replicaManager::checkpointHighWatermarks, checkpointMs, checkpointMs, TimeUnit.MILLISECONDS);
         }
     }

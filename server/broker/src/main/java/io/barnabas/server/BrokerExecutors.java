@@ -4,9 +4,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * The executors for background work. Each scheduler runs one task at a time, in order.
+ * The executors for background work. Each one except the network threads runs one task at a time, in order.
  *
- * @param scheduler flush, retention, deletion, checkpoints: may wait for the disk
+ * @param scheduler time-outs, the check for lagging followers, changes of settings: nothing on it waits for a log directory
+ * @param logScheduler flush, retention, deletion, checkpoints: may wait for the disk
  * @param stateChanges the controller's requests, in order: may wait for the disk
  * @param coordinatorTimers timers of the coordinators; nothing on it waits for the disk, so that they are on time
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
@@ -17,7 +18,8 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 public record BrokerExecutors(
         ScheduledExecutorService scheduler,
-        ScheduledExecutorService stateChanges,
+        ScheduledExecutorService logScheduler,
+        Executor stateChanges,
         ScheduledExecutorService coordinatorTimers,
         ScheduledExecutorService groupLoader,
         ScheduledExecutorService transactionLoader,

@@ -5,6 +5,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimNetwork;
@@ -75,7 +76,7 @@ final class Faults {
 
     private void strike() {
         SimBroker broker = brokers.get(random.nextInt(brokers.size()));
-        switch (random.nextInt(17)) {
+        switch (random.nextInt(18)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -90,6 +91,7 @@ final class Faults {
             case 14 ->
                 session(broker, "loses replies", () -> broker.session().store().loseReplies(1 + random.nextInt(2)));
             case 15 -> breakAppends(broker);
+            case 16 -> slowDisk(broker);
             default -> other(broker);
         }
     }
@@ -237,6 +239,16 @@ final class Faults {
         int count = 1 + random.nextInt(3);
         queue.note("the next " + count + " appends of broker " + broker.id() + " throw an Error");
         broker.disk().breakAppends(count);
+    }
+
+    private void slowDisk(SimBroker broker) {
+        if (broker.isServing()) {
+            int delayMs = 1 + random.nextInt(200);
+            queue.note("a disk of " + broker.process() + " needs " + delayMs + " ms for a write");
+            SimDiskThreads threads = broker.diskThreads();
+            threads.slowDown(delayMs);
+            queue.afterMs(soon(), "the disk is fast again", () -> threads.slowDown(0));
+        }
     }
 
     private void failDirectory(SimBroker broker) {

@@ -14,6 +14,7 @@ import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
 
 /** Delegates to a correct log. Tests override methods to introduce defects. */
 class BrokenLog implements PartitionLog {
@@ -146,6 +147,16 @@ class BrokenLog implements PartitionLog {
     @Override
     public void awaitRetry(long producerId, short producerEpoch, int sequence) {
         log.awaitRetry(producerId, producerEpoch, sequence);
+    }
+
+    @Override
+    public boolean appendsMayBlock() {
+        return log.appendsMayBlock();
+    }
+
+    @Override
+    public Executor diskThreads() {
+        return log.diskThreads();
     }
 
     @Override

@@ -192,7 +192,12 @@ final class FollowedPartition implements Runnable {
 
     private void hand(Task next) {
         task = next;
-        owned.executeAlways(this);
+        if (next == Task.APPEND) {
+            owned.executeAlways(this);
+        } else {
+            // A truncation reads segments to rebuild the producer state, and may call fsync.
+            owned.executeOnDiskThread(this);
+        }
     }
 
     /** Whether the response contains anything new for this partition. */

@@ -10,11 +10,14 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.server.replica.ReplicaFetchers;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -22,6 +25,8 @@ import java.util.function.LongSupplier;
 /**
  * The fetchers of this broker. Each leader has up to num.replica.fetchers of them. A fetcher is opened for its first
  * partition and closed with its last. Partitions wait while their leader's address is unknown.
+ *
+ * <p>Partitions whose appends may block get further fetchers, for each log directory. So they do not delay the others.
  */
 public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     /**
@@ -40,16 +45,15 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
             FollowerThrottle throttle,
             Metrics metrics) {}
 
-    /** A leader's fetchers by number. Fetchers without partitions are null. */
+    /** A leader's fetchers by number. */
     private static final class Leader {
         private final int id;
+        private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
         private EndPoint endPoint;
-        private ReplicaFetcher[] fetchers;
         private int partitions;
 
-        Leader(int id, int numFetchers) {
+        Leader(int id) {
             this.id = id;
-            this.fetchers = new ReplicaFetcher[numFetchers];
         }
     }
 
@@ -67,6 +71,9 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     private final Ports ports;
     private final Map<Integer, Leader> leaders = new TreeMap<>();
     private final Map<TopicPartition, Role> roles = new LinkedHashMap<>();
+    /** The log directories that have had fetchers of their own. Their position decides the numbers of those. */
+    private final List<Executor> blockingDisks = new ArrayList<>();
+
     private int numFetchers;
     private boolean closed;
 
@@ -107,8 +114,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     /** The slowest fetcher's fetches per second, 0 without fetchers. */
     private synchronized double minFetchRate() {
         return leaders.values().stream()
-                .flatMap(leader -> Arrays.stream(leader.fetchers))
-                .filter(Objects::nonNull)
+                .flatMap(leader -> leader.fetchers.values().stream())
                 .mapToDouble(ReplicaFetcher::rate)
                 .min()
                 .orElse(0);
@@ -137,7 +143,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
                 return;
             }
         }
-        leaders.computeIfAbsent(leaderId, id -> new Leader(id, numFetchers)).partitions++;
+        leaders.computeIfAbsent(leaderId, Leader::new).partitions++;
         if (before != null) {
             leave(before);
         }
@@ -191,6 +197,28 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         leaders.clear();
     }
 
+    /** Moves the partitions whose appends have begun or ceased to block, and closes the fetchers that they leave empty. */
+    private synchronized void regroup() {
+        Set<ReplicaFetcher> used = new HashSet<>();
+        for (Map.Entry<TopicPartition, Role> entry : roles.entrySet()) {
+            FollowedPartition fetched = entry.getValue().fetched();
+            if (fetched != null && !fetched.fetcher().suits(fetched.owned())) {
+                fetched.fetcher().remove(fetched);
+                entry.setValue(start(entry.getValue()));
+                fetched = entry.getValue().fetched();
+            }
+            if (fetched != null) {
+                used.add(fetched.fetcher());
+            }
+        }
+        for (Leader leader : leaders.values()) {
+            leader.fetchers.values().stream()
+                    .filter(each -> !used.contains(each))
+                    .forEach(ReplicaFetcher::close);
+            leader.fetchers.values().retainAll(used);
+        }
+    }
+
     /** Restarts all fetchers. */
     private void restart(Leader leader) {
         for (Map.Entry<TopicPartition, Role> entry : roles.entrySet()) {
@@ -200,7 +228,6 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
             }
         }
         closeFetchers(leader);
-        leader.fetchers = new ReplicaFetcher[numFetchers];
         for (Map.Entry<TopicPartition, Role> entry : roles.entrySet()) {
             if (entry.getValue().leaderId() == leader.id) {
                 entry.setValue(start(entry.getValue()));
@@ -210,7 +237,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
 
     private Role start(Role role) {
         Leader leader = leaders.get(role.leaderId());
-        ReplicaFetcher fetcher = fetcherOf(leader, role.owned().partition().topicPartition());
+        ReplicaFetcher fetcher = fetcherOf(leader, role.owned());
         if (fetcher == null) {
             return role;
         }
@@ -223,10 +250,16 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
      * Returns the partition's fetcher, which is selected like in Apache's brokers. Returns null while the leader's
      * address is unknown.
      */
-    private ReplicaFetcher fetcherOf(Leader leader, TopicPartition tp) {
+    private ReplicaFetcher fetcherOf(Leader leader, OwnedPartition owned) {
+        Executor diskThreads = ReplicaFetcher.diskThreadsOf(owned);
+        if (diskThreads != null && !blockingDisks.contains(diskThreads)) {
+            blockingDisks.add(diskThreads);
+        }
+        TopicPartition tp = owned.partition().topicPartition();
         int hash = 31 * tp.topic().hashCode() + tp.partition();
-        int index = (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % leader.fetchers.length;
-        if (leader.fetchers[index] == null) {
+        int index = (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % numFetchers
+                + (blockingDisks.indexOf(diskThreads) + 1) * numFetchers;
+        if (!leader.fetchers.containsKey(index)) {
             EndPoint endPoint = ports.endPoints().apply(leader.id);
             if (endPoint == null) {
                 endPoint = leader.endPoint;
@@ -235,14 +268,17 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
                 return null;
             }
             leader.endPoint = endPoint;
-            leader.fetchers[index] = new ReplicaFetcher(
+            ReplicaFetcher fetcher = new ReplicaFetcher(
                     config,
                     ports,
                     new FetcherLogger(config.brokerId(), leader.id, index),
                     new FetcherMeters(ports.metrics(), index, leader.id, endPoint),
-                    ports.links().open(leader.id, endPoint, "broker-" + config.brokerId() + "-fetcher-" + index));
+                    ports.links().open(leader.id, endPoint, "broker-" + config.brokerId() + "-fetcher-" + index),
+                    diskThreads,
+                    this::regroup);
+            leader.fetchers.put(index, fetcher);
         }
-        return leader.fetchers[index];
+        return leader.fetchers.get(index);
     }
 
     private void leave(Role role) {
@@ -258,10 +294,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     }
 
     private static void closeFetchers(Leader leader) {
-        for (ReplicaFetcher fetcher : leader.fetchers) {
-            if (fetcher != null) {
-                fetcher.close();
-            }
-        }
+        leader.fetchers.values().forEach(ReplicaFetcher::close);
+        leader.fetchers.clear();
     }
 }

@@ -12,13 +12,16 @@ import io.barnabas.server.fetcher.FollowedPartition.Phase;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.storage.log.DiskFullException;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +55,8 @@ final class ReplicaFetcher {
     private final LongSupplier brokerEpoch;
     private final FollowerThrottle throttle;
     private final BrokerLink link;
+    private final Executor diskThreads;
+    private final Runnable regroup;
     private final FetcherLogger log;
     private final FetcherMeters meters;
     private final FetchSessionClient session;
@@ -71,12 +76,20 @@ final class ReplicaFetcher {
     private int failures;
     private int pauses;
 
+    /**
+     * @param diskThreads where the appends of its partitions wait for the disk; null if they do not wait
+     * @param regroup moves partitions to other fetchers when that has changed
+     */
     ReplicaFetcher(
             FetcherConfig config,
             LeaderFetchers.Ports ports,
             FetcherLogger log,
             FetcherMeters meters,
-            BrokerLink link) {
+            BrokerLink link,
+            Executor diskThreads,
+            Runnable regroup) {
+        this.diskThreads = diskThreads;
+        this.regroup = regroup;
         this.meters = meters;
         this.config = config;
         this.brokerEpoch = ports.brokerEpoch();
@@ -92,6 +105,17 @@ final class ReplicaFetcher {
     }
 
     // ---------------------------------------------------------------- from any thread
+
+    /** The threads on which the partition's appends wait for the disk now, or null if they do not wait. */
+    static Executor diskThreadsOf(OwnedPartition partition) {
+        PartitionLog log = partition.partition().log();
+        return log.appendsMayBlock() ? log.diskThreads() : null;
+    }
+
+    /** A fetcher waits for all appends of a response, so its partitions must wait for the same disk, or for none. */
+    boolean suits(OwnedPartition partition) {
+        return diskThreadsOf(partition) == diskThreads;
+    }
 
     /** Its name in metrics. */
     String name() {
@@ -346,6 +370,9 @@ final class ReplicaFetcher {
         partition.outOfRange = 0;
         if (error != Errors.NONE) {
             onError(partition, error);
+        } else if (!suits(partition.owned())) {
+            // Its next fetcher asks for the same records again.
+            regroup.run();
         } else if (partition.isNews(answer)) {
             int bytes = answer.records() == null ? 0 : answer.records().sizeInBytes();
             meters.onRecords(bytes);

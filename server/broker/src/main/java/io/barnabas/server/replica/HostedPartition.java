@@ -183,6 +183,11 @@ final class HostedPartition implements OwnedPartition {
         owner.executeAlways(event);
     }
 
+    @Override
+    public void executeOnDiskThread(Runnable event) {
+        owner.executeOnDiskThread(event);
+    }
+
     /**
      * A marker was appended that ends before {@code endOffset}. Runs as an event of the partition's owner, before the
      * watermark moves on.

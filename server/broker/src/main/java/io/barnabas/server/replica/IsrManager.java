@@ -102,7 +102,8 @@ final class IsrManager {
                 position.lastFetchedEpoch(),
                 position.fetcherLogStartOffset(),
                 position.fetchOffset());
-        hosted.executeAlways(() -> note(hosted, fetch));
+        // Bounded, because the partition may wait for a disk. The follower's next fetch repeats a dropped position.
+        hosted.execute(() -> note(hosted, fetch));
     }
 
     private void note(HostedPartition hosted, FollowerFetch fetch) {

@@ -123,7 +123,7 @@ final class LogDirMoves {
         }
         try {
             MemoryRecords piece = move.read(PIECE_BYTES);
-            hosted.executeAlways(() -> append(tp, hosted, move, piece));
+            hosted.executeOnDiskThread(() -> append(tp, hosted, move, piece));
         } catch (RuntimeException | Error e) {
             fail(tp, move, Failures.triage(e));
         }

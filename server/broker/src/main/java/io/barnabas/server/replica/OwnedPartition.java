@@ -23,6 +23,9 @@ public interface OwnedPartition {
     /** As {@link #execute}, but without the limit: for events that are few and must not be lost. */
     void executeAlways(Runnable event);
 
+    /** As {@link #executeAlways}, but never on an event loop: for an event that calls fsync or reads much. */
+    void executeOnDiskThread(Runnable event);
+
     /**
      * Called after the high watermark has moved. Waiting requests check again. Runs as an event of the partition's
      * owner.

@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.Failures;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -8,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A thread runs the events of others for 20 ms at most. Then an executor continues, and the thread
  * returns to its own work: a network thread has connections that wait for it.
+ *
+ * <p>While the partition's appends may block, all its events run on the threads of its log directory.
  */
 public final class PartitionOwner {
     /** The maximum number of waiting events. Each holds at most one request, whose memory has a separate limit. */
@@ -34,12 +38,22 @@ public final class PartitionOwner {
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final Executor successor;
     private final LongSupplier clockNs;
+    private final Supplier<PartitionLog> log;
+
+    private record Blocking(Runnable event) implements Runnable {
+        @Override
+        public void run() {
+            event.run();
+        }
+    }
 
     /**
      * @param successor continues when many events wait; it may run them on the calling thread
      * @param clockNs monotonic time in nanoseconds
+     * @param log the partition's current log, null before its first role
      */
-    public PartitionOwner(Executor successor, LongSupplier clockNs) {
+    public PartitionOwner(Executor successor, LongSupplier clockNs, Supplier<PartitionLog> log) {
+        this.log = log;
         this.successor = successor;
         this.clockNs = clockNs;
     }
@@ -64,59 +78,68 @@ public final class PartitionOwner {
 
     /** As {@link #execute}, but without the limit: for changes of role, which are few and must not be lost. */
     public void executeAlways(Runnable event) {
-        if (pending.compareAndSet(0, 1)) {
-            runInOrder(event);
-        } else {
+        if (!pending.compareAndSet(0, 1)) {
             // Added to the queue before it is counted, so that the working thread always finds the counted events.
             waiting.add(event);
-            if (pending.getAndIncrement() != 0) {
+            if (pending.getAndIncrement() == 0) {
+                runWaiting(null);
+            }
+        } else if (!waiting.isEmpty() || diskThreadsFor(event) != null) {
+            // The queue can hold an event although the count was 0, because another event that was not counted yet has
+            // run
+            // in its place. The waiting event may come from this caller, so it must not be overtaken.
+            waiting.add(event);
+            runWaiting(null);
+        } else {
+            run(event);
+            if (pending.decrementAndGet() > 0) {
+                runWaiting(null);
+            }
+        }
+    }
+
+    /** As {@link #executeAlways}, for an event that waits for the disk even if the disk is healthy. */
+    void executeOnDiskThread(Runnable event) {
+        executeAlways(new Blocking(event));
+    }
+
+    /** Returns the threads that must run the event, or null if any thread may. */
+    private Executor diskThreadsFor(Runnable event) {
+        PartitionLog current = log.get();
+        return current != null && (event instanceof Blocking || current.appendsMayBlock())
+                ? current.diskThreads()
+                : null;
+    }
+
+    /**
+     * Runs the waiting events, of which at least one is counted. That one stays counted during a hand-over, so that no other
+     * thread starts to work.
+     *
+     * @param ownThreads the disk threads that the calling thread belongs to, or null
+     */
+    private void runWaiting(Executor ownThreads) {
+        long startNs = clockNs.getAsLong();
+        boolean isTurnOver = false;
+        while (true) {
+            Executor diskThreads = diskThreadsFor(waiting.peek());
+            if ((isTurnOver || (diskThreads != null && diskThreads != ownThreads)) && isHandedOn(diskThreads)) {
                 return;
             }
             run(waiting.poll());
-        }
-        runWaiting();
-    }
-
-    /** Finishes the event that has just run, and runs those that wait. */
-    private void runWaiting() {
-        if (pending.decrementAndGet() == 0) {
-            return;
-        }
-        long startNs = clockNs.getAsLong();
-        boolean isAtWork = true;
-        while (isAtWork) {
-            run(waiting.poll());
-            // The next event stays counted during the hand-over, so that no other thread starts to work.
-            isAtWork = pending.decrementAndGet() > 0 && !(clockNs.getAsLong() - startNs > MAX_TURN_NS && isHandedOn());
+            if (pending.decrementAndGet() == 0) {
+                return;
+            }
+            isTurnOver = clockNs.getAsLong() - startNs > MAX_TURN_NS;
         }
     }
 
-    private boolean isHandedOn() {
+    private boolean isHandedOn(Executor diskThreads) {
         try {
-            successor.execute(this::takeOver);
+            (diskThreads == null ? successor : diskThreads).execute(() -> runWaiting(diskThreads));
             return true;
         } catch (RejectedExecutionException e) {
             // The broker stops: this thread runs what is left.
             return false;
-        }
-    }
-
-    private void takeOver() {
-        run(waiting.poll());
-        runWaiting();
-    }
-
-    /**
-     * Runs the event, or queues it and runs the oldest waiting one. The queue can hold an event although the count was 0, because
-     * another event that was not counted yet has run in its place. The waiting event may come from this caller, so it must not be
-     * overtaken.
-     */
-    private void runInOrder(Runnable event) {
-        if (waiting.isEmpty()) {
-            run(event);
-        } else {
-            waiting.add(event);
-            run(waiting.poll());
         }
     }
 

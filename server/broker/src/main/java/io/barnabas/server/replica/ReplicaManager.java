@@ -106,13 +106,18 @@ public final class ReplicaManager {
                 waiting,
                 peers.fetchers(),
                 awaitedFollowers,
-                tp -> new HostedPartition(
-                        new Partition(tp, config.brokerId(), config.replicaLagTimeMaxMs(), nowMs, this::isAlive),
-                        new PartitionOwner(networkThreads, time::nanoseconds),
-                        partitions.trafficOf(tp.topic(), traffic),
-                        partitionListeners.get(tp.topic()),
-                        refusedFirstBatches));
+                tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waiting, peers.fetchers());
+    }
+
+    private HostedPartition host(Partition partition, Executor networkThreads) {
+        String topic = partition.topicPartition().topic();
+        return new HostedPartition(
+                partition,
+                new PartitionOwner(networkThreads, time::nanoseconds, partition::log),
+                partitions.trafficOf(topic, traffic),
+                partitionListeners.get(topic),
+                refusedFirstBatches);
     }
 
     /** Wall-clock time that never jumps. A clock correction would otherwise remove all followers from the in-sync sets. */
@@ -125,10 +130,15 @@ public final class ReplicaManager {
         return metadataCache.image().brokers().containsKey(broker);
     }
 
-    /** Starts to check for lagging followers. Call once. */
-    public void start(ScheduledExecutorService scheduler) {
+    /**
+     * Starts to check for lagging followers. Call once.
+     *
+     * @param scheduler must not wait for a disk
+     * @param logScheduler copies logs to other log directories
+     */
+    public void start(ScheduledExecutorService scheduler, ScheduledExecutorService logScheduler) {
         isrManager.start(scheduler, partitions, lagTimeMaxMs);
-        logDirMoves.start(scheduler);
+        logDirMoves.start(logScheduler);
     }
 
     /** LeaderAndIsr: partitions get roles, logs are created. Blocks. */

@@ -225,6 +225,7 @@ final class LogAppender {
 
     private void append(List<MemoryRecords> records, long firstOffset, long lastOffset, long maxTimestamp)
             throws IOException {
+        long beginNs = local.context().time().nanoseconds();
         int size = 0;
         for (MemoryRecords each : records) {
             size += each.sizeInBytes();
@@ -245,6 +246,7 @@ final class LogAppender {
             }
         }
         log.offsets.updateFirstUnstableOffset();
+        log.logDir().threads().onWrite(size, beginNs, local.context().time().nanoseconds());
         if (lastOffset + 1 - local.recoveryPoint() >= local.config().flushMessages()) {
             flush.flush(log.logEndOffset());
         }

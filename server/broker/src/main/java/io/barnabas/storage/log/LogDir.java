@@ -40,6 +40,7 @@ public final class LogDir implements AutoCloseable {
 
     private final Path path;
     private final DiskSpace space;
+    private final DiskThreads threads;
     /** At most 1 MiB kept for all logs of the directory together. */
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
@@ -56,6 +57,11 @@ public final class LogDir implements AutoCloseable {
     public LogDir(Path path, DiskSpace space) {
         this.path = path;
         this.space = space;
+        this.threads = new DiskThreads(path);
+    }
+
+    DiskThreads threads() {
+        return threads;
     }
 
     /** The room left on its volume. */

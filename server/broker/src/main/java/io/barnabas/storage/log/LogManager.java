@@ -552,6 +552,7 @@ public final class LogManager implements AutoCloseable {
         LOG.info("Shutting down.");
         tasks.stop();
         flusher.stop();
+        dirs.all().forEach(dir -> dir.threads().stop());
         if (loading != null) {
             loading.stop();
             new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir()).close(this::logsIn, brokerEpoch);

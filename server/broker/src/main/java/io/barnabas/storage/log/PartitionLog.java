@@ -9,6 +9,7 @@ import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
 
 /**
  * The log of a partition. The partition's single writer appends and changes offsets. Any thread may read and never
@@ -138,6 +139,12 @@ public interface PartitionLog {
 
     /** Whether there is no room for more records. Reads continue. */
     boolean isFull();
+
+    /** Whether an append may wait for the disk, because the disk is slow or flush.messages is set. Takes no lock. */
+    boolean appendsMayBlock();
+
+    /** The threads that may wait for this log's disk. All logs of a log directory have the same. */
+    Executor diskThreads();
 
     /** Number of known idempotent and transactional producers. Takes no lock. */
     int producerCount();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +74,16 @@ public final class UnifiedLog implements PartitionLog {
         return state.isInternal()
                 ? logDir().space().isExhausted()
                 : logDir().space().isFull();
+    }
+
+    @Override
+    public boolean appendsMayBlock() {
+        return logDir().threads().isSlow() || config().flushMessages() != Long.MAX_VALUE;
+    }
+
+    @Override
+    public Executor diskThreads() {
+        return logDir().threads();
     }
 
     /** The partition's directory. */

@@ -104,7 +104,8 @@ final class FetcherFixture {
 
     /** A partition of this broker. */
     static final class Owned implements OwnedPartition {
-        final PartitionOwner owner = new PartitionOwner(Runnable::run, System::nanoTime);
+        final PartitionOwner owner = new PartitionOwner(
+                Runnable::run, System::nanoTime, () -> partition().log());
         final Partition partition;
         final PartitionLog log;
         int watermarkMoves;
@@ -131,6 +132,11 @@ final class FetcherFixture {
         @Override
         public void executeAlways(Runnable event) {
             owner.executeAlways(event);
+        }
+
+        @Override
+        public void executeOnDiskThread(Runnable event) {
+            executeAlways(event);
         }
 
         @Override

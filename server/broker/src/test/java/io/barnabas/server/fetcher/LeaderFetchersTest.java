@@ -24,6 +24,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.server.fetcher.FetcherFixture.FakeLink;
 import io.barnabas.server.link.LinkException.Cause;
+import io.barnabas.server.replica.ManualLoop;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +75,42 @@ class LeaderFetchersTest {
         assertEquals(List.of(), leader.asked());
         assertEquals(3, leader.fetch().sessionEpoch());
         assertEquals(3, leader.released);
+    }
+
+    @Test
+    void shouldReplicateOtherPartitionsWhileADiskIsSlow() {
+        // Given
+        InMemoryLog slow = (InMemoryLog) broker.follow(0, 2, 0).log;
+        var healthy = broker.follow(1, 2, 0);
+        FakeLink shared = broker.link();
+        shared.answer(response());
+        ManualLoop disk = new ManualLoop();
+
+        // When
+        slow.slowDisk(disk);
+        shared.answer(response(data(0, 0, records(0, 0, "a")), data(1, 0, records(0, 0, "a"))));
+        shared.answer(response(data(1, 0, records(1, 0, "b"))));
+
+        // Then
+        assertEquals(2, healthy.log.logEndOffset());
+        disk.run();
+        broker.loop.run();
+        FakeLink own = broker.link();
+        assertEquals("broker-1-fetcher-1", own.clientId);
+        assertEquals(List.of("orders-0@0"), own.asked());
+        own.answer(response(data(0, 0, records(0, 0, "a"))));
+        disk.run();
+        broker.loop.run();
+        assertEquals(1, slow.logEndOffset());
+
+        // When
+        slow.slowDisk(null);
+        own.answer(response(data(0, 0, records(1, 0, "b"))));
+        shared.answer(response());
+
+        // Then
+        assertTrue(own.closed);
+        assertEquals(List.of("orders-0@1"), shared.asked());
     }
 
     @Test

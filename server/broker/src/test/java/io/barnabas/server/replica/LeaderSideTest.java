@@ -159,7 +159,7 @@ class LeaderSideTest {
     void shouldRetryWhatTheControllerCouldNotSay() {
         // Given
         live(0, 1);
-        broker.manager.start(broker.loop);
+        broker.manager.start(broker.loop, broker.loop);
         lead(List.of(0), List.of(0, 1));
         fetch(1, 66, 0);
 

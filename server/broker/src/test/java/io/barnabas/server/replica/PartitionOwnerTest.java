@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class PartitionOwnerTest {
     private final AtomicLong clock = new AtomicLong();
     private final ExecutorService successors = Executors.newFixedThreadPool(2);
-    private final PartitionOwner owner = new PartitionOwner(Runnable::run, System::nanoTime);
+    private final PartitionOwner owner = new PartitionOwner(Runnable::run, System::nanoTime, () -> null);
 
     @AfterEach
     void tearDown() {
@@ -116,7 +116,7 @@ class PartitionOwnerTest {
     void shouldHandOnWhatWaitsWhenItsTimeIsOver() {
         // Given
         Queue<Runnable> handedOn = new ArrayDeque<>();
-        PartitionOwner busy = new PartitionOwner(handedOn::add, clock::get);
+        PartitionOwner busy = new PartitionOwner(handedOn::add, clock::get, () -> null);
         List<Integer> order = new ArrayList<>();
 
         // When
@@ -146,7 +146,8 @@ class PartitionOwnerTest {
     void shouldRunAllEventsItselfWhenNobodyContinues() {
         // Given
         successors.shutdown();
-        PartitionOwner stopping = new PartitionOwner(successors, () -> clock.addAndGet(PartitionOwner.MAX_TURN_NS));
+        PartitionOwner stopping =
+                new PartitionOwner(successors, () -> clock.addAndGet(PartitionOwner.MAX_TURN_NS), () -> null);
         AtomicInteger ran = new AtomicInteger();
 
         // When
@@ -165,7 +166,7 @@ class PartitionOwnerTest {
     void shouldRunEventsOneAtATimeAndInEachCallersOrder() throws Exception {
         // Given
         PartitionOwner contended =
-                new PartitionOwner(successors, () -> clock.addAndGet(PartitionOwner.MAX_TURN_NS / 10));
+                new PartitionOwner(successors, () -> clock.addAndGet(PartitionOwner.MAX_TURN_NS / 10), () -> null);
         int threads = 6;
         int perThread = 20_000;
         AtomicInteger inside = new AtomicInteger();

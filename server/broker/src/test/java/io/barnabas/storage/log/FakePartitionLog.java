@@ -4,9 +4,27 @@ import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** The base of fake logs: default settings, no producers and no limits. */
 public abstract class FakePartitionLog implements PartitionLog {
+    private volatile Executor slowDisk;
+
+    /** From now on appends may block, and belong on these threads. Null makes the disk healthy again. */
+    public void slowDisk(Executor threads) {
+        slowDisk = threads;
+    }
+
+    @Override
+    public boolean appendsMayBlock() {
+        return slowDisk != null;
+    }
+
+    @Override
+    public Executor diskThreads() {
+        return slowDisk == null ? Runnable::run : slowDisk;
+    }
+
     @Override
     public List<Long> boundariesBefore(long timestamp) {
         return List.of();

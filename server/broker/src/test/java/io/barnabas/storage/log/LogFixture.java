@@ -25,6 +25,8 @@ final class LogFixture {
     final ManualScheduler scheduler = new ManualScheduler();
     final LogDir dir;
     long now = 1_700_000_000_000L;
+    /** Passes each time the monotonic clock is read. */
+    long tickMs;
 
     final Time time = new Time() {
         @Override
@@ -34,6 +36,7 @@ final class LogFixture {
 
         @Override
         public long nanoseconds() {
+            now += tickMs;
             return now * 1_000_000L;
         }
     };

@@ -25,6 +25,7 @@ import io.barnabas.server.security.AclAuthorizer;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.AuthorizerLogger;
 import io.barnabas.simulation.disk.SimDisk;
+import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.store.SimSession;
 import io.barnabas.simulation.store.SimZooKeeper;
@@ -61,6 +62,7 @@ public final class SimBroker {
     private SimProcess process;
     private SimSession session;
     private SimLogs logs;
+    private SimDiskThreads diskThreads;
     private Broker broker;
     private StoreClusterCoordination coordination;
     private boolean serving;
@@ -95,6 +97,10 @@ public final class SimBroker {
 
     public int id() {
         return id;
+    }
+
+    public SimDiskThreads diskThreads() {
+        return diskThreads;
     }
 
     public SimDisk disk() {
@@ -156,7 +162,8 @@ public final class SimBroker {
         serving = false;
         disk.repair();
         session = zooKeeper.connect(process);
-        logs = new SimLogs(disk, time, log -> hooks.log(id, log));
+        diskThreads = new SimDiskThreads(thread("log-writer"));
+        logs = new SimLogs(disk, diskThreads, time, log -> hooks.log(id, log));
         CoordinationThreads threads = this::thread;
         CoordinationEnvironment environment = new CoordinationEnvironment(
                 time, bound -> queue.random().nextInt(bound), this::uuid, probe(), disk, threads);
@@ -186,9 +193,12 @@ public final class SimBroker {
     }
 
     private BrokerPorts ports() {
+        SimExecutor stateChanges = thread("replica-state-changes");
+        SimDiskThreads ofProcess = diskThreads;
         BrokerExecutors executors = new BrokerExecutors(
                 thread("kafka-scheduler"),
-                thread("replica-state-changes"),
+                thread("log-scheduler"),
+                task -> stateChanges.execute(() -> ofProcess.runAwaiting(task)),
                 thread("group-coordinator-timer"),
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),

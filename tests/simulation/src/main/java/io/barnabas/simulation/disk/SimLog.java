@@ -31,11 +31,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
 
 /** An open partition log on in-memory files. It uses the production classes for validation, producer state and leader epochs. */
 public final class SimLog implements PartitionLog {
     private final LogFiles files;
     private final SimDisk disk;
+    private final SimDiskThreads threads;
     private final Time time;
     private final LogValidator validator;
     private final LeaderEpochFileCache epochs;
@@ -44,7 +46,8 @@ public final class SimLog implements PartitionLog {
     private int truncations;
     private boolean keepsProducers;
 
-    SimLog(LogFiles files, SimDisk disk, Time time) {
+    SimLog(LogFiles files, SimDisk disk, SimDiskThreads threads, Time time) {
+        this.threads = threads;
         this.files = files;
         this.disk = disk;
         this.time = time;
@@ -320,6 +323,17 @@ public final class SimLog implements PartitionLog {
     @Override
     public List<ProducerStateEntry> activeProducers() {
         return producers.manager().describeProducers();
+    }
+
+    /** Only the first directory is ever slow, so that the same broker also has partitions that are not. */
+    @Override
+    public boolean appendsMayBlock() {
+        return threads.isSlow() && files.directory.equals(disk.directories().get(0));
+    }
+
+    @Override
+    public Executor diskThreads() {
+        return threads;
     }
 
     @Override

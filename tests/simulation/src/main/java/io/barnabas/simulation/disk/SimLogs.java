@@ -18,13 +18,15 @@ import java.util.function.Function;
 /** The logs of a machine that the current process has open. */
 public final class SimLogs implements PartitionLogs {
     private final SimDisk disk;
+    private final SimDiskThreads threads;
     private final Time time;
     private final Function<SimLog, PartitionLog> wrapper;
     private final Map<String, SimLog> open = new TreeMap<>();
     private final Map<String, PartitionLog> wrapped = new TreeMap<>();
 
     /** @param wrapper returns the log that the broker uses: the log itself, or one with a deliberate defect */
-    public SimLogs(SimDisk disk, Time time, Function<SimLog, PartitionLog> wrapper) {
+    public SimLogs(SimDisk disk, SimDiskThreads threads, Time time, Function<SimLog, PartitionLog> wrapper) {
+        this.threads = threads;
         this.disk = disk;
         this.time = time;
         this.wrapper = wrapper;
@@ -37,7 +39,7 @@ public final class SimLogs implements PartitionLogs {
     }
 
     private SimLog open(LogFiles files) {
-        SimLog log = new SimLog(files, disk, time);
+        SimLog log = new SimLog(files, disk, threads, time);
         open.put(files.topicPartition.toString(), log);
         wrapped.put(files.topicPartition.toString(), wrapper.apply(log));
         return log;

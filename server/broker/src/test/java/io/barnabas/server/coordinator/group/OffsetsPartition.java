@@ -192,6 +192,11 @@ public final class OffsetsPartition implements OwnedPartition {
     }
 
     @Override
+    public void executeOnDiskThread(Runnable event) {
+        executeAlways(event);
+    }
+
+    @Override
     public void executeAlways(Runnable event) {
         if (holding) {
             held.add(event);
