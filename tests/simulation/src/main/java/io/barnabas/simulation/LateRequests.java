@@ -1,6 +1,9 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.Frame;
 import io.barnabas.simulation.world.SimConnection;
@@ -15,6 +18,7 @@ import java.util.List;
  */
 final class LateRequests {
     private static final int STALLS_ONE_IN = 40;
+    private static final int STALLS_IN_TRANSACTION_ONE_IN = 8;
     private static final int MAX_STALL_MS = 6_000;
     private static final int MAX_BUSY_NS = 400_000_000;
 
@@ -45,14 +49,22 @@ final class LateRequests {
                     resume(late);
                 }
             }
-        } else if (frame.apiKey() == ApiKeys.PRODUCE.id
-                && !stalled.contains(connection)
-                && queue.random().nextInt(STALLS_ONE_IN) == 0) {
+        } else if (frame.apiKey() == ApiKeys.PRODUCE.id && !stalled.contains(connection) && stalls(frame)) {
             queue.note("the " + connection + " stalls");
             stalled.add(connection);
             connection.stall();
             queue.afterMs(queue.random().nextInt(MAX_STALL_MS), "end of a stall", () -> resume(connection));
         }
+    }
+
+    /** Prefers a batch that can find its transaction open already. */
+    private boolean stalls(Frame frame) {
+        var request = (ProduceRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
+        var records = (MemoryRecords)
+                request.topicData().get(0).partitionData().get(0).records();
+        boolean continues =
+                request.transactionalId() != null && records.firstBatch().baseSequence() > 0;
+        return queue.random().nextInt(continues ? STALLS_IN_TRANSACTION_ONE_IN : STALLS_ONE_IN) == 0;
     }
 
     private void resume(SimConnection connection) {
