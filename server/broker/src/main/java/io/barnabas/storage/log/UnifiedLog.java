@@ -166,18 +166,10 @@ public final class UnifiedLog implements PartitionLog {
         return local.logEndOffset().messageOffset();
     }
 
-    public LogOffsetMetadata logEndOffsetMetadata() {
-        return local.logEndOffset();
-    }
-
     /** Consumers may read below this. */
     @Override
     public long highWatermark() {
         return state.highWatermark();
-    }
-
-    public LogOffsetMetadata highWatermarkMetadata() {
-        return state.offsets.highWatermark();
     }
 
     /** Consumers with {@code read_committed} may read below this. */
@@ -193,30 +185,12 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public void updateHighWatermark(long offset) {
-        updateHighWatermark(new LogOffsetMetadata(offset));
-    }
-
-    /** Like {@link #updateHighWatermark(long)}. A known position on disk saves the next read a lookup. */
-    public void updateHighWatermark(LogOffsetMetadata offset) {
         state.lock.lock();
         try {
-            state.offsets.updateHighWatermark(offset);
+            state.offsets.updateHighWatermark(new LogOffsetMetadata(offset));
         } finally {
             state.lock.unlock();
         }
-    }
-
-    /** Raises the high watermark if {@code offset} is higher; returns true if it did. */
-    public boolean maybeIncrementHighWatermark(LogOffsetMetadata offset) {
-        if (offset.messageOffset() > logEndOffset()) {
-            throw new IllegalArgumentException("High watermark " + offset + " update exceeds current log end offset "
-                    + local.logEndOffset() + " of " + topicPartition());
-        }
-        if (offset.messageOffset() <= highWatermark()) {
-            return false;
-        }
-        updateHighWatermark(offset);
-        return true;
     }
 
     // ---------------------------------------------------------------- append and read
@@ -253,11 +227,6 @@ public final class UnifiedLog implements PartitionLog {
             return state.reader.read(
                     startOffset, maxBytes, minOneMessage, state.offsets.readLimit(isolation), committed);
         });
-    }
-
-    /** The offset with its place on disk, to count the bytes from there on. */
-    public LogOffsetMetadata offsetMetadata(long offset) {
-        return readFiles("looking up offset " + offset + " of", () -> state.reader.locate(offset));
     }
 
     /** Answers the special time stamps of {@link OffsetQuery}, too. */
@@ -476,26 +445,9 @@ public final class UnifiedLog implements PartitionLog {
         return local.lastFlushedTime();
     }
 
-    /** Opens a new segment at the end of the log. */
-    public void roll() {
-        state.lock.lock();
-        try {
-            appender.roll(logEndOffset());
-        } catch (IOException e) {
-            throw state.failed("Error while rolling log segment for " + topicPartition(), e);
-        } finally {
-            state.lock.unlock();
-        }
-    }
-
     /** Forces all records to the device and moves the recovery point to the end. */
     public void flush() {
-        flush(logEndOffset());
-    }
-
-    /** Forces the records below {@code offset} to the device and moves the recovery point there. */
-    public void flush(long offset) {
-        flush.flush(offset);
+        flush.flush(logEndOffset());
     }
 
     /**

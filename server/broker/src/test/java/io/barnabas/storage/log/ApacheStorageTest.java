@@ -72,7 +72,7 @@ class ApacheStorageTest {
             }
             log.appendAsLeader(LogFixture.batch(timestamp, count, 80), i / 100, AppendContext.CLIENT);
         }
-        log.updateHighWatermark(log.logEndOffsetMetadata());
+        log.updateHighWatermark(log.logEndOffset());
         return log;
     }
 

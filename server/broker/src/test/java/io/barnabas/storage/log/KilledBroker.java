@@ -53,7 +53,7 @@ final class KilledBroker {
                 batch.append(System.currentTimeMillis(), null, value);
             }
             LogAppendInfo info = log.appendAsLeader(batch.build(), i / 500, AppendContext.CLIENT);
-            log.updateHighWatermark(log.logEndOffsetMetadata());
+            log.updateHighWatermark(log.logEndOffset());
             System.out.println(info.lastOffset());
         }
     }

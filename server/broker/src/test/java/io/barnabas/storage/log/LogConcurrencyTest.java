@@ -71,7 +71,7 @@ class LogConcurrencyTest {
         // When
         for (int i = 0; i < BATCHES; i++) {
             log.appendAsLeader(LogFixture.batch(1000L + i, 2, 20), 0, AppendContext.CLIENT);
-            log.updateHighWatermark(log.logEndOffsetMetadata());
+            log.updateHighWatermark(log.logEndOffset());
         }
         done.set(true);
 
@@ -100,9 +100,11 @@ class LogConcurrencyTest {
         for (int i = 0; i < 50; i++) {
             fixture.append(log, 1, 100);
         }
+        log.updateHighWatermark(8);
         List<Callable<?>> reads = List.of(
                 () -> log.read(8, 1000, FetchIsolation.LOG_END, true),
-                () -> log.offsetMetadata(8),
+                // Reads no records, but looks up the position of the high watermark.
+                () -> log.read(8, 1000, FetchIsolation.HIGH_WATERMARK, true),
                 () -> log.offsetForTimestamp(fixture.now));
         ExecutorService readers = Executors.newFixedThreadPool(reads.size());
         List<Future<?>> running = new ArrayList<>();
@@ -122,9 +124,10 @@ class LogConcurrencyTest {
         }
 
         // Then
-        ExecutionException failure = assertThrows(ExecutionException.class, running.get(0)::get);
-        assertEquals(Errors.OFFSET_OUT_OF_RANGE, ((ApiException) failure.getCause()).error());
-        assertEquals(log.logEndOffsetMetadata(), running.get(1).get());
+        for (Future<?> read : running.subList(0, 2)) {
+            ExecutionException failure = assertThrows(ExecutionException.class, read::get);
+            assertEquals(Errors.OFFSET_OUT_OF_RANGE, ((ApiException) failure.getCause()).error());
+        }
         assertEquals(TimestampAndOffset.NOT_FOUND, running.get(2).get());
         assertFalse(log.logDir().isOffline());
         readers.shutdown();

@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
@@ -14,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -101,8 +104,20 @@ final class LogFixture {
 
     LogAppendInfo append(UnifiedLog log, int records, int valueSize) {
         LogAppendInfo info = log.appendAsLeader(batch(records, valueSize), 0, AppendContext.CLIENT);
-        log.updateHighWatermark(log.logEndOffsetMetadata());
+        log.updateHighWatermark(log.logEndOffset());
         return info;
+    }
+
+    /** Runs an append while the active segment counts as full, so that the append rolls the log. */
+    static void inNewSegment(UnifiedLog log, Map<String, String> overrides, Runnable append) {
+        int segments = log.numberOfSegments();
+        Map<String, String> full = new HashMap<>(overrides);
+        int activeBytes = log.logSegments().get(segments - 1).size();
+        full.put("segment.bytes", Integer.toString(activeBytes));
+        log.updateConfig(LogConfig.of(full));
+        append.run();
+        log.updateConfig(LogConfig.of(overrides));
+        assertEquals(segments + 1, log.numberOfSegments());
     }
 
     /** The offsets a reader from {@code start} on gets. */

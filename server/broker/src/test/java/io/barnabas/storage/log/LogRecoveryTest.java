@@ -185,10 +185,10 @@ class LogRecoveryTest {
         // Given
         LogFixture fixture = new LogFixture(root);
         UnifiedLog log = fixture.create(CONFIG);
+        fixture.append(log, 1, 100);
         for (int i = 0; i < 3; i++) {
             fixture.append(log, 1, 100);
-            fixture.append(log, 1, 100);
-            log.roll();
+            LogFixture.inNewSegment(log, CONFIG, () -> fixture.append(log, 1, 100));
         }
         log.closeHandlers();
         Path second = fixture.directory().resolve("00000000000000000002.log");

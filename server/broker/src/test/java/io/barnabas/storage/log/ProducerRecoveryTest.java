@@ -77,10 +77,9 @@ class ProducerRecoveryTest {
     @Test
     void shouldKnowProducersWhoseSegmentWasDeleted() throws IOException {
         // Given
-        log.roll();
+        LogFixture.inNewSegment(log, CONFIG, () -> append(log, 8L, 0, 1));
         log.maybeIncrementLogStartOffset(3L);
         assertEquals(1, log.deleteOldSegments());
-        append(log, 8L, 0, 1);
         log.closeHandlers();
 
         // When

@@ -284,8 +284,7 @@ class TailRecoveryTest {
                 .filter(name -> name.endsWith(".snapshot"))
                 .toList();
         assertEquals(List.of("00000000000000000095.snapshot"), snapshots);
-        again.roll();
-        append(again, 1);
+        LogFixture.inNewSegment(again, CONFIG, () -> append(again, 1));
         again.flushWithProducers();
         assertTrue(fixture.files().contains("00000000000000000095.snapshot"), "that of the segment stays");
         assertTrue(fixture.files().contains("00000000000000000096.snapshot"));

@@ -194,7 +194,7 @@ class TransactionalLogTest {
                     break;
                 }
             }
-            leader.maybeIncrementHighWatermark(leader.offsetMetadata(follower.logEndOffset()));
+            leader.updateHighWatermark(Math.max(leader.highWatermark(), follower.logEndOffset()));
             if (random.nextBoolean()) {
                 follower.updateHighWatermark(Math.min(leader.highWatermark(), follower.logEndOffset()));
             }

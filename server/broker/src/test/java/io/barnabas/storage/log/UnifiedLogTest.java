@@ -176,7 +176,7 @@ class UnifiedLogTest {
                 0L, fixture.now, 7L, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));
         log.appendAsLeader(abort, 0, AppendContext.COORDINATOR);
         long beforeReplication = log.lastStableOffset();
-        log.updateHighWatermark(log.logEndOffsetMetadata());
+        log.updateHighWatermark(log.logEndOffset());
 
         // Then
         assertEquals(1L, whileOpen);
