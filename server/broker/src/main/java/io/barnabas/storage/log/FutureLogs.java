@@ -108,7 +108,7 @@ final class FutureLogs {
         if (log == null) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The move of " + tp + " was called off");
         }
-        log.renameDirOfOpenLog(LogFileNames.directoryName(tp));
+        log.lifecycle().renameDirOfOpenLog(LogFileNames.directoryName(tp));
         logs.remove(tp);
         return log;
     }
@@ -118,7 +118,7 @@ final class FutureLogs {
         UnifiedLog log = logs.remove(tp);
         if (log != null) {
             try {
-                log.delete();
+                log.lifecycle().delete();
                 LOG.info("Deleted {} because its move was cancelled", log.directory());
             } catch (IOException e) {
                 LOG.error("Could not delete {}", log.directory(), e);

@@ -28,7 +28,7 @@ final class LogDeleter {
     /** Renames the log's directory and schedules its deletion. */
     void schedule(UnifiedLog log) {
         try {
-            log.renameDir(LogFileNames.deleteDirectoryName(log.topicPartition(), unique()));
+            log.lifecycle().renameDir(LogFileNames.deleteDirectoryName(log.topicPartition(), unique()));
         } catch (ApiException e) {
             LOG.error("Could not rename {} for its deletion", log.directory(), e);
             log.closeHandlers();
@@ -77,7 +77,7 @@ final class LogDeleter {
 
     private void delete(UnifiedLog log) {
         try {
-            log.delete();
+            log.lifecycle().delete();
             LOG.info("Deleted log for partition {} in {}.", log.topicPartition(), log.directory());
         } catch (IOException e) {
             LOG.error("Could not delete {}", log.directory(), e);

@@ -50,6 +50,8 @@ public final class UnifiedLog implements PartitionLog {
     private final LogRetention retention;
     private final SegmentReplacements replacements;
     private final LogTruncation truncation;
+    private final LogProducers producers;
+    private final LogLifecycle lifecycle;
 
     /** Put together by {@link LogLoader}. */
     UnifiedLog(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset)
@@ -63,6 +65,8 @@ public final class UnifiedLog implements PartitionLog {
         this.retention = new LogRetention(state, deleter);
         this.replacements = new SegmentReplacements(state, deleter);
         this.truncation = new LogTruncation(state, deleter, replacements);
+        this.producers = new LogProducers(state);
+        this.lifecycle = new LogLifecycle(state, topicId, replacements);
     }
 
     public TopicPartition topicPartition() {
@@ -373,12 +377,7 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public List<ProducerStateEntry> activeProducers() {
-        state.lock.lock();
-        try {
-            return state.producers.manager().describeProducers();
-        } finally {
-            state.lock.unlock();
-        }
+        return producers.active();
     }
 
     @Override
@@ -415,12 +414,7 @@ public final class UnifiedLog implements PartitionLog {
 
     /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */
     public Map<Long, LastRecord> lastRecordsOfActiveProducers() {
-        state.lock.lock();
-        try {
-            return state.producers.lastRecords();
-        } finally {
-            state.lock.unlock();
-        }
+        return producers.lastRecords();
     }
 
     /** The aborted transactions that touch the offsets from {@code startOffset} up to {@code upperBound}. */
@@ -430,14 +424,7 @@ public final class UnifiedLog implements PartitionLog {
 
     /** Forgets producers that have been silent for {@code producer.id.expiration.ms}. */
     public void removeExpiredProducers() {
-        state.lock.lock();
-        try {
-            state.producers
-                    .manager()
-                    .removeExpiredProducers(local.context().time().milliseconds());
-        } finally {
-            state.lock.unlock();
-        }
+        producers.removeExpired();
     }
 
     /** When the log was last forced to the device, in milliseconds. */
@@ -468,78 +455,17 @@ public final class UnifiedLog implements PartitionLog {
 
     /** Writes a producer snapshot, cuts the files to size and closes them. */
     public void close() {
-        state.lock.lock();
-        try {
-            state.close();
-            replacements.abort();
-            state.producers.snapshots().take(state.producers.manager(), true);
-            local.close();
-        } catch (IOException e) {
-            throw state.failed("Error while closing log for " + topicPartition(), e);
-        } finally {
-            state.lock.unlock();
-        }
+        lifecycle.close();
     }
 
     /** Closes the files and leaves them as they are. */
     public void closeHandlers() {
-        state.lock.lock();
-        try {
-            state.close();
-            replacements.abort();
-            local.closeHandlers();
-        } catch (IOException e) {
-            LOG.warn("{} Error while closing files", local.logIdent(), e);
-        } finally {
-            state.lock.unlock();
-        }
+        lifecycle.closeHandlers();
     }
 
-    /** Renames the partition's directory, within its log directory; nothing is appended any more. */
-    void renameDir(String newName) {
-        state.lock.lock();
-        try {
-            state.close();
-            replacements.abort();
-            renameDirOfOpenLog(newName);
-        } finally {
-            state.lock.unlock();
-        }
-    }
-
-    /** Renames the partition's directory within its log directory. The log stays usable. */
-    void renameDirOfOpenLog(String newName) {
-        state.lock.lock();
-        try {
-            local.renameDir(newName, this::closeUntilUse);
-            replacements.onDirectoryRenamed(local.directory());
-            state.epochs.updateParent(local.directory());
-            topicId.updateParent(local.directory());
-            state.producers.snapshots().updateDirectory(local.directory());
-        } catch (IOException e) {
-            throw state.failed("Error while renaming dir for " + topicPartition(), e);
-        } finally {
-            state.lock.unlock();
-        }
-    }
-
-    /** Closes all files until their next use. The caller holds the lock. */
-    void closeUntilUse() throws IOException {
-        local.closeUntilUse();
-        replacements.closeUntilUse();
-    }
-
-    /** Closes and deletes everything. */
-    void delete() throws IOException {
-        state.lock.lock();
-        try {
-            state.close();
-            replacements.abort();
-            replacements.closeUntilUse();
-            local.deleteDir();
-        } finally {
-            state.lock.unlock();
-        }
+    /** Renames and deletes the log. */
+    LogLifecycle lifecycle() {
+        return lifecycle;
     }
 
     @Override

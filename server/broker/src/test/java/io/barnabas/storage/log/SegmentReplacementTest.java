@@ -186,7 +186,7 @@ class SegmentReplacementTest {
             assertTrue(openFilesIn(openFiles, root) >= 3);
 
             // When
-            setup.log.closeUntilUse();
+            setup.log.lifecycle().closeUntilUse();
 
             // Then
             assertEquals(0, openFilesIn(openFiles, root));
@@ -288,7 +288,7 @@ class SegmentReplacementTest {
                 log -> log.truncateTo(3),
                 log -> log.truncateFullyAndStartAt(100),
                 log -> log.updateConfig(LogConfig.of(Map.of())),
-                log -> log.renameDir("orders-0.0123456789abcdef0123456789abcdef-delete"),
+                log -> log.lifecycle().renameDir("orders-0.0123456789abcdef0123456789abcdef-delete"),
                 UnifiedLog::close);
         for (int i = 0; i < takings.size(); i++) {
             Setup setup = new Setup(root.resolve("taking-" + i));

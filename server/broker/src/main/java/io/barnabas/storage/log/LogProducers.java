@@ -1,0 +1,46 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.storage.compaction.LastRecord;
+import io.barnabas.storage.producer.ProducerStateEntry;
+import java.util.List;
+import java.util.Map;
+
+/** Queries and expires the producers of a log. It takes the log's lock, because appends change them on another thread. */
+final class LogProducers {
+    private final LogState log;
+
+    LogProducers(LogState log) {
+        this.log = log;
+    }
+
+    /** See {@link PartitionLog#activeProducers}. */
+    List<ProducerStateEntry> active() {
+        log.lock.lock();
+        try {
+            return log.producers.manager().describeProducers();
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /** See {@link UnifiedLog#lastRecordsOfActiveProducers}. */
+    Map<Long, LastRecord> lastRecords() {
+        log.lock.lock();
+        try {
+            return log.producers.lastRecords();
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /** See {@link UnifiedLog#removeExpiredProducers}. */
+    void removeExpired() {
+        log.lock.lock();
+        try {
+            long nowMs = log.local.context().time().milliseconds();
+            log.producers.manager().removeExpiredProducers(nowMs);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+}
