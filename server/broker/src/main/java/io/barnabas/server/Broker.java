@@ -8,7 +8,6 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
-import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
@@ -23,13 +22,13 @@ import io.barnabas.server.controller.ControllerFinder;
 import io.barnabas.server.controller.LinkToController;
 import io.barnabas.server.controller.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
-import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.coordinator.transaction.CoordinatorVerifier;
-import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
-import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
 import io.barnabas.server.fetcher.FetcherConfig;
 import io.barnabas.server.fetcher.LeaderFetchers;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.AutoTopicCreation;
+import io.barnabas.server.handler.CoreHandlers;
+import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.metadata.BrokerImage;
@@ -47,6 +46,8 @@ import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
 import io.barnabas.server.replica.RequestTimer;
 import io.barnabas.server.security.token.DelegationTokens;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -54,7 +55,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A broker without its sockets, disks, threads and ZooKeeper session, which come through {@link BrokerPorts}. It serves
- * requests, keeps replicas, coordinates groups and transactions, and may become the controller. {@link KafkaServer}
+ * requests, keeps replicas, runs the {@link BrokerFeatures}, and may become the controller. {@link KafkaServer}
  * runs it on the real machine. The simulation runs a whole cluster of them on one thread.
  *
  * <p>Order of use: the constructor, {@link #handlers} for the receiver of requests, the registration of the broker,
@@ -76,12 +77,8 @@ public final class Broker {
     private final LinkToController linkToController;
     private final LocalBroker localBroker;
     private final CoordinatorVerifier transactionVerifier;
-    private final GroupCoordinator groupCoordinator;
-    private final ProducerIdAllocator producerIds;
-    private final TransactionCoordinator transactionCoordinator;
-    /** Null if they are disabled. */
-    private final DelegationTokens delegationTokens;
-
+    private final BrokerFeatures features;
+    private final ApiServices services;
     private final RequestHandlers handlers;
     private volatile Controller controller;
 
@@ -131,19 +128,12 @@ public final class Broker {
             }
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
-        this.groupCoordinator = new GroupCoordinator(
-                brokerId, config, metadataCache, shardThreads(executors.groupLoader()), ports.uuids(), ports.metrics());
-        groupCoordinator.start(replicaManager);
-        this.producerIds = ports.coordination().producerIdAllocator(brokerId);
-        this.transactionCoordinator = transactionCoordinator(protocol);
-        transactionCoordinator.start(replicaManager);
-        this.delegationTokens =
-                DelegationTokens.Settings.of(config).map(this::delegationTokens).orElse(null);
+        this.features = new BrokerFeatures(brokerId, config, metadataCache, replicaManager, this::endPointOf, ports);
         ClientQuotas limits =
                 new ClientQuotas(windows("quota.window"), windows("controller.quota.window"), ports.time());
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
-        this.handlers =
-                new RequestHandlers(services(clusterId).handlers(), ports.authorizer(), ports.observer(), limits);
+        this.services = services(clusterId);
+        this.handlers = new RequestHandlers(allHandlers(), ports.authorizer(), ports.observer(), limits);
     }
 
     private void logControllerChanges() {
@@ -162,15 +152,6 @@ public final class Broker {
                 config.getInt("request.timeout.ms"),
                 ports.time(),
                 ports.metrics());
-    }
-
-    private DelegationTokens delegationTokens(DelegationTokens.Settings settings) {
-        return new DelegationTokens(
-                settings,
-                ports.coordination().delegationTokenStore(),
-                ports.time(),
-                ports.uuids(),
-                ports.executors().coordinatorTimers());
     }
 
     private ReplicaManager replicaManager(InterBrokerProtocol protocol) {
@@ -217,32 +198,7 @@ public final class Broker {
                 config.getInt(prefix + ".num"), TimeUnit.SECONDS.toMillis(config.getInt(prefix + ".size.seconds")));
     }
 
-    private ShardThreads shardThreads(ScheduledExecutorService loader) {
-        return new ShardThreads(ports.time(), ports.executors().coordinatorTimers(), loader);
-    }
-
-    private TransactionCoordinator transactionCoordinator(InterBrokerProtocol protocol) {
-        BrokerExecutors executors = ports.executors();
-        return new TransactionCoordinator(
-                brokerId,
-                config,
-                metadataCache,
-                shardThreads(executors.transactionLoader()),
-                producerIds,
-                new TransactionMarkerSender(
-                        new TransactionMarkerSender.Settings(
-                                brokerId, protocol.writeTxnMarkersVersion(), config.getInt("request.timeout.ms")),
-                        ports.links(),
-                        this::endPointOf,
-                        metadataCache,
-                        executors.coordinatorTimers()),
-                ports.metrics());
-    }
-
     private ApiServices services(String clusterId) {
-        FetchSessionCache sessions =
-                new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), ports.sessionIds());
-        sessions.register(ports.metrics());
         MetadataWaits waits = new MetadataWaits(metadataCache, ports.executors().scheduler());
         PurgatoryMetrics.register(ports.metrics(), "topic", waits::size);
         ports.metrics()
@@ -254,22 +210,25 @@ public final class Broker {
                 brokerId,
                 clusterId,
                 replicaManager,
-                new FetchSessions(sessions, replicaManager::topicName, ports.time()::milliseconds),
                 metadataCache,
                 waits,
                 coordination.topicAdmin(),
+                new AutoTopicCreation(coordination.topicAdmin(), config),
                 coordination.configStore(),
-                producerIds,
-                groupCoordinator,
-                transactionCoordinator,
-                coordination.consumerOffsets(),
-                delegationTokens,
-                localBroker,
                 () -> controller,
                 dynamicConfig::current,
                 transactionVerifier,
-                ports.schemaIds(),
                 ports.executors().conversions());
+    }
+
+    private List<RequestHandler<?>> allHandlers() {
+        FetchSessionCache cache =
+                new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), ports.sessionIds());
+        cache.register(ports.metrics());
+        FetchSessions sessions = new FetchSessions(cache, replicaManager::topicName, ports.time()::milliseconds);
+        List<RequestHandler<?>> all = new ArrayList<>(features.handlers(services));
+        all.addAll(CoreHandlers.of(services, sessions, ports.schemaIds(), localBroker));
+        return all;
     }
 
     /**
@@ -319,9 +278,7 @@ public final class Broker {
                                 ports.links(),
                                 ports.time(),
                                 ports.metrics()));
-        if (delegationTokens != null) {
-            delegationTokens.start(controller::isActive);
-        }
+        features.start(services);
         replicaManager.start(ports.executors().scheduler(), logScheduler);
         ports.coordination().startFailureDetection(config.failureDetection());
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
@@ -387,7 +344,7 @@ public final class Broker {
 
     /** The delegation tokens, null if they are disabled. Logins with tokens must wait until these are loaded. */
     public DelegationTokens delegationTokens() {
-        return delegationTokens;
+        return features.delegationTokens();
     }
 
     public ReplicaManager replicaManager() {
@@ -399,7 +356,7 @@ public final class Broker {
     }
 
     public GroupCoordinator groupCoordinator() {
-        return groupCoordinator;
+        return features.groupCoordinator();
     }
 
     /**
@@ -439,9 +396,7 @@ public final class Broker {
         fetchers.close();
     }
 
-    /** Stops the group and transaction coordinators. */
-    public void stopCoordinators() {
-        transactionCoordinator.shutdown();
-        groupCoordinator.shutdown();
+    BrokerFeatures features() {
+        return features;
     }
 }

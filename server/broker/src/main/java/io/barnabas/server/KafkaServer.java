@@ -209,12 +209,7 @@ public final class KafkaServer {
         broker.start();
         overrides.forEach(broker::onTopicConfig);
         started = broker;
-        ifMade(
-                broker.delegationTokens(),
-                tokens -> BrokerCoordination.await(
-                        "the delegation tokens",
-                        tokens.loaded(),
-                        config.zooKeeper().connectionTimeoutMs()));
+        broker.features().awaitLoaded(config.zooKeeper().connectionTimeoutMs());
         socketServer.enableRequestProcessing();
         monitoring.start(view(brokerId, security), clusterId, socketServer, threads.scheduler());
     }
@@ -326,7 +321,9 @@ public final class KafkaServer {
                         new Step("state", monitoring::onShutdown),
                         new Step("socket server", () -> ifMade(socketServer, SocketServer::stopProcessingRequests)),
                         new Step("fetchers", () -> ifMade(broker, Broker::stopFetchers)),
-                        new Step("coordinators", () -> ifMade(broker, Broker::stopCoordinators)),
+                        new Step(
+                                "features",
+                                () -> ifMade(broker, made -> made.features().stop())),
                         new Step("ways to the controller", () -> ifMade(broker, Broker::stopAsking)),
                         new Step("links to brokers", () -> ifMade(links, NettyBrokerLinks::close)),
                         new Step("background threads", threads::stop),

@@ -2,7 +2,9 @@ package io.barnabas.server.handler;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Node;
+import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.FindCoordinatorRequestData;
@@ -45,20 +47,33 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
      * @param partitionOf which partition keeps a key
      * @param creation creates the topic when it is not there
      */
-    public record Kind(String topic, ToIntFunction<String> partitionOf, CoordinatorTopic creation) {}
+    private record Kind(String topic, ToIntFunction<String> partitionOf, CoordinatorTopic creation) {}
 
     private final MetadataCache metadataCache;
     private final Kind groups;
     private final Kind transactions;
 
     /**
-     * @param groups the coordinators of groups
-     * @param transactions the coordinators of transactional ids
+     * @param groups maps a group id to its partition
+     * @param transactions maps a transactional id to its partition
      */
-    public FindCoordinatorHandler(MetadataCache metadataCache, Kind groups, Kind transactions) {
-        this.metadataCache = metadataCache;
-        this.groups = groups;
-        this.transactions = transactions;
+    public FindCoordinatorHandler(
+            ApiServices services, ToIntFunction<String> groups, ToIntFunction<String> transactions) {
+        this.metadataCache = services.metadataCache();
+        this.groups =
+                new Kind(InternalTopics.GROUP_METADATA, groups, creation(CoordinatorTopic.Kind.OFFSETS, services));
+        this.transactions = new Kind(
+                InternalTopics.TRANSACTION_STATE, transactions, creation(CoordinatorTopic.Kind.TRANSACTIONS, services));
+    }
+
+    private static CoordinatorTopic creation(CoordinatorTopic.Kind kind, ApiServices services) {
+        return new CoordinatorTopic(
+                kind,
+                services.autoCreation(),
+                services.metadataCache(),
+                services.metadataWaits(),
+                services.config(),
+                Time.SYSTEM);
     }
 
     @Override

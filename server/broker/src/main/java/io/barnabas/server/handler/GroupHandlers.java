@@ -10,29 +10,29 @@ import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.TransactionVerifier;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** The handlers of the APIs of groups, FindCoordinator aside. */
-final class GroupHandlers {
+public final class GroupHandlers {
     private static final short FIRST_JOIN_GROUP_WITH_NULLABLE_PROTOCOL = 7;
     private static final int NO_GENERATION = -1;
 
     private GroupHandlers() {}
 
-    static List<RequestHandler<?>> of(
-            GroupCoordinator coordinator,
-            MetadataCache metadataCache,
-            ConsumerOffsetsInStore inStore,
-            TransactionVerifier verifier,
-            BooleanSupplier verifies) {
+    /** @param offsets the offsets in ZooKeeper, for clients from before __consumer_offsets */
+    public static List<RequestHandler<?>> of(
+            ApiServices services, GroupCoordinator coordinator, ConsumerOffsets offsets) {
+        MetadataCache metadataCache = services.metadataCache();
+        ConsumerOffsetsInStore inStore = new ConsumerOffsetsInStore(
+                offsets, metadataCache, services.config().getInt("offset.metadata.max.bytes"));
         return List.of(
                 new OffsetCommitHandler(coordinator, metadataCache, inStore),
-                new TxnOffsetCommitHandler(coordinator, metadataCache, verifier, verifies),
+                new TxnOffsetCommitHandler(
+                        coordinator, metadataCache, services.transactionVerifier(), services::verifiesTransactions),
                 new OffsetFetchHandler(coordinator, inStore),
                 new GroupHandler<JoinGroupRequestData, JoinGroupResponseData>(
                         ApiKeys.JOIN_GROUP,

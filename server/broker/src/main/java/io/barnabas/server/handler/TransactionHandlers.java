@@ -1,18 +1,23 @@
 package io.barnabas.server.handler;
 
+import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
-import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
 
-/** The handlers of the APIs of transactions, InitProducerId and FindCoordinator aside. */
-final class TransactionHandlers {
+/** The handlers of the APIs of transactions and producer ids, FindCoordinator aside. */
+public final class TransactionHandlers {
     private TransactionHandlers() {}
 
-    static List<RequestHandler<?>> of(
-            TransactionCoordinator transactions, GroupCoordinator groups, MetadataCache metadataCache) {
+    /** @param producerIds ids for idempotent producers */
+    public static List<RequestHandler<?>> of(
+            ApiServices services,
+            TransactionCoordinator transactions,
+            GroupCoordinator groups,
+            ProducerIdAllocator producerIds) {
         return List.of(
-                new AddPartitionsToTxnHandler(transactions, metadataCache),
+                new InitProducerIdHandler(producerIds, transactions),
+                new AddPartitionsToTxnHandler(transactions, services.metadataCache()),
                 new AddOffsetsToTxnHandler(transactions, groups),
                 new EndTxnHandler(transactions),
                 new DescribeTransactionsHandler(transactions),

@@ -3,17 +3,17 @@ package io.barnabas.server.handler;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.config.Password;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
+import io.barnabas.server.BrokerExecutors;
+import io.barnabas.server.BrokerFeatures;
+import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.controller.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
-import io.barnabas.server.coordinator.runtime.ShardThreads;
-import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
-import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.network.ListenerEndpoint;
@@ -36,14 +36,16 @@ import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
-import io.barnabas.server.security.token.DelegationTokens;
 import io.barnabas.server.security.token.FakeDelegationTokenStore;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +91,7 @@ final class TestBroker implements AutoCloseable {
     private final TransactionVerifier verifier = (transactionalId, producerId, epoch, partitions, done) ->
             verifierInUse.verify(transactionalId, producerId, epoch, partitions, done);
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
-    private final TransactionCoordinator transactionCoordinator;
+    private final BrokerFeatures features;
     private final ExecutorService controllerThread = Executors.newSingleThreadExecutor();
     private final LogManager logManager;
     private final SocketServer socketServer;
@@ -115,30 +117,12 @@ final class TestBroker implements AutoCloseable {
                 scheduler,
                 Time.SYSTEM,
                 new Metrics());
-        groupCoordinator = new GroupCoordinator(
-                FakeCluster.BROKER_ID,
-                config,
-                metadataCache,
-                new ShardThreads(Time.SYSTEM, scheduler, scheduler),
-                Uuid::randomUuid,
-                new Metrics());
-        groupCoordinator.start(replicaManager);
-        transactionCoordinator = new TransactionCoordinator(
-                FakeCluster.BROKER_ID,
-                config,
-                metadataCache,
-                new ShardThreads(Time.SYSTEM, scheduler, scheduler),
-                cluster,
-                new TransactionMarkerSender(
-                        new TransactionMarkerSender.Settings(FakeCluster.BROKER_ID, (short) 1, 30_000),
-                        (broker, endPoint, clientId) -> {
-                            throw new UnsupportedOperationException("no brokers to send markers to");
-                        },
-                        broker -> null,
-                        metadataCache,
-                        scheduler),
-                new Metrics());
-        transactionCoordinator.start(replicaManager);
+        // Only the features see the key, so that the broker's described settings stay those of the test.
+        all.put("delegation.token.secret.key", "key");
+        all.put("delegation.token.max.lifetime.ms", "86400000");
+        features = new BrokerFeatures(
+                FakeCluster.BROKER_ID, KafkaConfig.of(all), metadataCache, replicaManager, broker -> null, ports());
+        groupCoordinator = features.groupCoordinator();
         logManager.setLogDirFailureListener(
                 dir -> replicaManager.onLogDirFailure(dir.path().toString()));
         Random random = new Random(17);
@@ -146,7 +130,15 @@ final class TestBroker implements AutoCloseable {
         ClientQuotas quotas = new ClientQuotas(
                 new QuotaWindows(config.getInt("quota.window.num"), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
-        handlers = new RequestHandlers(services(config).handlers(), Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas);
+        ApiServices services = services(config);
+        List<RequestHandler<?>> served = new ArrayList<>(features.handlers(services));
+        served.addAll(CoreHandlers.of(
+                services,
+                new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
+                schemaIds,
+                new LocalBroker(replicaManager, controllerThread)));
+        features.start(services);
+        handlers = new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas);
         socketServer = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -168,33 +160,45 @@ final class TestBroker implements AutoCloseable {
                 FakeCluster.BROKER_ID,
                 CLUSTER_ID,
                 replicaManager,
-                new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 metadataCache,
                 new MetadataWaits(metadataCache, scheduler),
                 cluster,
+                new AutoTopicCreation(cluster, config),
                 cluster,
-                cluster,
-                groupCoordinator,
-                transactionCoordinator,
-                new FakeConsumerOffsets(),
-                delegationTokens(),
-                new LocalBroker(replicaManager, controllerThread),
                 () -> controller,
                 () -> configs,
                 verifier,
-                schemaIds,
                 scheduler);
     }
 
-    private DelegationTokens delegationTokens() {
-        DelegationTokens tokens = new DelegationTokens(
-                new DelegationTokens.Settings(new Password("key"), 86_400_000, 86_400_000, 3_600_000, 10_000),
-                new FakeDelegationTokenStore(),
+    /** Has only the ports that features use. */
+    private BrokerPorts ports() {
+        return new BrokerPorts(
+                coordination(),
+                (broker, endPoint, clientId) -> {
+                    throw new UnsupportedOperationException("no brokers to send markers to");
+                },
+                null,
+                new BrokerExecutors(
+                        scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler),
                 Time.SYSTEM,
                 Uuid::randomUuid,
-                scheduler);
-        tokens.start(() -> false);
-        return tokens;
+                null,
+                schemaIds,
+                Authorizer.ALLOW_ALL,
+                RequestObserver.NONE,
+                new Metrics());
+    }
+
+    private ClusterCoordination coordination() {
+        InvocationHandler fakes = (proxy, method, args) -> switch (method.getName()) {
+            case "producerIdAllocator" -> cluster;
+            case "consumerOffsets" -> new FakeConsumerOffsets();
+            case "delegationTokenStore" -> new FakeDelegationTokenStore();
+            default -> throw new UnsupportedOperationException("no fake for " + method.getName());
+        };
+        return (ClusterCoordination)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ClusterCoordination.class}, fakes);
     }
 
     int port() {
@@ -208,8 +212,7 @@ final class TestBroker implements AutoCloseable {
     @Override
     public void close() {
         socketServer.close();
-        groupCoordinator.shutdown();
-        transactionCoordinator.shutdown();
+        features.stop();
         controllerThread.shutdownNow();
         replicaManager.checkpointHighWatermarks();
         logManager.close();

@@ -1,0 +1,197 @@
+package io.barnabas.server;
+
+import io.barnabas.controller.InterBrokerProtocol;
+import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.metadata.EndPoint;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.DelegationTokenHandlers;
+import io.barnabas.server.handler.FindCoordinatorHandler;
+import io.barnabas.server.handler.GroupHandlers;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.TransactionHandlers;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.security.token.DelegationTokens;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * The services that a {@link Broker} runs on top of its partitions. A new feature gets a method here that returns its
+ * {@link Feature}, and an entry in the constructor's list. Features start in the order of the list and stop in reverse order.
+ */
+public final class BrokerFeatures {
+    private static final CompletableFuture<Void> NOTHING_TO_LOAD = CompletableFuture.completedFuture(null);
+
+    /**
+     * The handlers and the lifecycle of one feature.
+     *
+     * @param name for the message if it does not load
+     * @param handlers creates the handlers of its APIs
+     * @param start runs when the broker is registered and takes part in controller elections. It must not block
+     * @param loaded completes when the feature has read its state. The broker serves no request before that
+     * @param stop runs after the fetchers have stopped, while logs and links are open. It also runs without a start
+     */
+    private record Feature(
+            String name,
+            Function<ApiServices, List<RequestHandler<?>>> handlers,
+            Consumer<ApiServices> start,
+            CompletableFuture<Void> loaded,
+            Runnable stop) {
+        /** A feature that needs no start. */
+        Feature(String name, Function<ApiServices, List<RequestHandler<?>>> handlers, Runnable stop) {
+            this(name, handlers, services -> {}, NOTHING_TO_LOAD, stop);
+        }
+    }
+
+    private final int brokerId;
+    private final KafkaConfig config;
+    private final MetadataCache metadataCache;
+    private final ReplicaManager replicaManager;
+    private final BrokerPorts ports;
+    private final List<Feature> all;
+    private GroupCoordinator groups;
+    private TransactionCoordinator transactions;
+    private DelegationTokens tokens;
+
+    /**
+     * Creates the features. The coordinators follow their partitions at once, so that they miss no leadership.
+     *
+     * @param endPoints the address of another broker by its id; null if the broker is not known to be alive
+     */
+    public BrokerFeatures(
+            int brokerId,
+            KafkaConfig config,
+            MetadataCache metadataCache,
+            ReplicaManager replicaManager,
+            IntFunction<EndPoint> endPoints,
+            BrokerPorts ports) {
+        this.brokerId = brokerId;
+        this.config = config;
+        this.metadataCache = metadataCache;
+        this.replicaManager = replicaManager;
+        this.ports = ports;
+        this.all = List.of(createGroups(), createTransactions(endPoints), createCoordinatorLookup(), createTokens());
+    }
+
+    private Feature createGroups() {
+        groups = new GroupCoordinator(
+                brokerId,
+                config,
+                metadataCache,
+                shardThreads(ports.executors().groupLoader()),
+                ports.uuids(),
+                ports.metrics());
+        groups.start(replicaManager);
+        return new Feature(
+                "the groups",
+                services ->
+                        GroupHandlers.of(services, groups, ports.coordination().consumerOffsets()),
+                groups::shutdown);
+    }
+
+    private Feature createTransactions(IntFunction<EndPoint> endPoints) {
+        BrokerExecutors executors = ports.executors();
+        InterBrokerProtocol protocol =
+                InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
+        ProducerIdAllocator producerIds = ports.coordination().producerIdAllocator(brokerId);
+        transactions = new TransactionCoordinator(
+                brokerId,
+                config,
+                metadataCache,
+                shardThreads(executors.transactionLoader()),
+                producerIds,
+                new TransactionMarkerSender(
+                        new TransactionMarkerSender.Settings(
+                                brokerId, protocol.writeTxnMarkersVersion(), config.getInt("request.timeout.ms")),
+                        ports.links(),
+                        endPoints,
+                        metadataCache,
+                        executors.coordinatorTimers()),
+                ports.metrics());
+        transactions.start(replicaManager);
+        return new Feature(
+                "the transactions",
+                services -> TransactionHandlers.of(services, transactions, groups, producerIds),
+                transactions::shutdown);
+    }
+
+    private ShardThreads shardThreads(ScheduledExecutorService loader) {
+        return new ShardThreads(ports.time(), ports.executors().coordinatorTimers(), loader);
+    }
+
+    private Feature createCoordinatorLookup() {
+        return new Feature(
+                "the coordinator lookup",
+                services ->
+                        List.of(new FindCoordinatorHandler(services, groups::partitionFor, transactions::partitionFor)),
+                () -> {});
+    }
+
+    private Feature createTokens() {
+        String name = "the delegation tokens";
+        Optional<DelegationTokens.Settings> settings = DelegationTokens.Settings.of(config);
+        if (settings.isEmpty()) {
+            return new Feature(name, services -> DelegationTokenHandlers.of(null), () -> {});
+        }
+        tokens = new DelegationTokens(
+                settings.get(),
+                ports.coordination().delegationTokenStore(),
+                ports.time(),
+                ports.uuids(),
+                ports.executors().coordinatorTimers());
+        return new Feature(
+                name,
+                services -> DelegationTokenHandlers.of(tokens),
+                services -> tokens.start(services::isController),
+                tokens.loaded(),
+                () -> {});
+    }
+
+    /** Creates the handlers of all features. Call once. */
+    public List<RequestHandler<?>> handlers(ApiServices services) {
+        return all.stream()
+                .flatMap(feature -> feature.handlers().apply(services).stream())
+                .toList();
+    }
+
+    /** Starts all features. Call once, when the broker is registered. */
+    public void start(ApiServices services) {
+        all.forEach(feature -> feature.start().accept(services));
+    }
+
+    /**
+     * Waits until all features have read their state.
+     *
+     * @param limitMs for each feature
+     * @throws StartupException if one cannot read it in time
+     */
+    void awaitLoaded(long limitMs) {
+        all.forEach(feature -> BrokerCoordination.await(feature.name(), feature.loaded(), limitMs));
+    }
+
+    /** Stops all features, the last one first. */
+    public void stop() {
+        for (int i = all.size() - 1; i >= 0; i--) {
+            all.get(i).stop().run();
+        }
+    }
+
+    public GroupCoordinator groupCoordinator() {
+        return groups;
+    }
+
+    /** Null if they are disabled. */
+    DelegationTokens delegationTokens() {
+        return tokens;
+    }
+}

@@ -1,0 +1,93 @@
+package io.barnabas.server.handler;
+
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.server.config.BrokerSecrets;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.controller.LocalBroker;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.metadata.MetadataWaits;
+import io.barnabas.server.replica.FetchSessions;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.validation.SchemaIds;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The handlers of the APIs that need no service of a feature. */
+public final class CoreHandlers {
+    private CoreHandlers() {}
+
+    /**
+     * Creates the handlers, except that of ApiVersions.
+     *
+     * @param sessions the fetch sessions
+     * @param schemaIds the ids that a schema registry knows
+     * @param localBroker carries out the orders of another broker's controller
+     */
+    public static List<RequestHandler<?>> of(
+            ApiServices services, FetchSessions sessions, SchemaIds schemaIds, LocalBroker localBroker) {
+        List<RequestHandler<?>> handlers = new ArrayList<>(partitions(services, sessions, schemaIds));
+        handlers.addAll(cluster(services));
+        handlers.addAll(configs(services));
+        handlers.addAll(security(services));
+        handlers.addAll(ControllerOrderHandler.all(localBroker));
+        handlers.addAll(ControllerRequestHandler.all(services.controller()));
+        handlers.addAll(ControllerRequestHandler.reassignments(services.controller()));
+        return handlers;
+    }
+
+    private static List<RequestHandler<?>> partitions(
+            ApiServices services, FetchSessions sessions, SchemaIds schemaIds) {
+        ReplicaManager replicas = services.replicaManager();
+        KafkaConfig config = services.config();
+        return List.of(
+                new ProduceHandler(replicas, services.transactionVerifier(), services::verifiesTransactions, schemaIds),
+                new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
+                new ListOffsetsHandler(replicas),
+                new DeleteRecordsHandler(replicas),
+                new DescribeProducersHandler(replicas, services.metadataCache()),
+                new WriteTxnMarkersHandler(replicas, config.getInt("request.timeout.ms")),
+                new OffsetForLeaderEpochHandler(replicas),
+                new DescribeLogDirsHandler(replicas),
+                new AlterReplicaLogDirsHandler(replicas));
+    }
+
+    private static List<RequestHandler<?>> cluster(ApiServices services) {
+        MetadataCache metadata = services.metadataCache();
+        MetadataWaits waits = services.metadataWaits();
+        TopicAdmin topics = services.topicAdmin();
+        boolean deleteEnable = services.config().topicDefaults().deleteEnable();
+        return List.of(
+                new MetadataHandler(metadata, waits, services.clusterId(), services.autoCreation()),
+                new CreateTopicsHandler(topics, waits, services::isController, services.brokerConfigs()),
+                new DeleteTopicsHandler(topics, metadata, waits, services::isController, deleteEnable),
+                new CreatePartitionsHandler(topics, waits, services::isController),
+                new DescribeClusterHandler(metadata, services.clusterId()),
+                new UpdateFeaturesHandler(services::isController),
+                new ElectLeadersHandler(services.controller(), metadata, waits));
+    }
+
+    private static List<RequestHandler<?>> configs(ApiServices services) {
+        ConfigStore store = services.configStore();
+        MetadataCache metadata = services.metadataCache();
+        ConfigAlteration alteration = new ConfigAlteration(
+                services.brokerId(), store, metadata, new BrokerSecrets(services.config()), services.conversions());
+        return List.of(
+                new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
+                new AlterConfigsHandler(alteration, services.brokerConfigs()),
+                new IncrementalAlterConfigsHandler(alteration, services.brokerConfigs()),
+                new DescribeClientQuotasHandler(store),
+                new AlterClientQuotasHandler(store, services.conversions()));
+    }
+
+    private static List<RequestHandler<?>> security(ApiServices services) {
+        return List.of(
+                new SaslHandshakeHandler(),
+                new SaslAuthenticateHandler(),
+                new DescribeUserScramCredentialsHandler(services.configStore()),
+                new AlterUserScramCredentialsHandler(services.configStore(), services::isController),
+                new DescribeAclsHandler(),
+                new CreateAclsHandler(),
+                new DeleteAclsHandler());
+    }
+}
