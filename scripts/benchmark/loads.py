@@ -131,6 +131,14 @@ def source(product, loader, name, *arguments):
     return [int(x) for x in out.split()], product.broker.cpu_seconds() - before
 
 
+def consumer_perf_test(product, loader, topic, size, records):
+    """Apache's kafka-consumer-perf-test with its defaults: a new JVM and a new group. The rebalance does not count."""
+    _, out = timed([*loader.tool("org.apache.kafka.tools.ConsumerPerformance", "-Xmx512M"), "--bootstrap-server",
+                    product.bootstrap, "--topic", topic, "--messages", str(records), "--timeout", "60000"])
+    names, values = ([cell.strip() for cell in line.split(",")] for line in out.strip().splitlines()[-2:])
+    return {f"kafka-consumer-perf-test {size} B, records per second": float(values[names.index("fetch.nMsg.sec")])}
+
+
 def consume(product, loader, topic, size, records):
     (count, size_total, millis), cpu = source(product, loader, "AssignedConsumer.java", topic, records, *settings_of(product))
     return {f"consume {size} B, broker CPU s per GB": cpu / (size_total / GB),

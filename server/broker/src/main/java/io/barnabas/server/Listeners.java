@@ -16,9 +16,6 @@ import java.util.function.ToIntFunction;
 
 /** Derives the socket server's settings and the advertised endpoints from the listener configuration. */
 final class Listeners {
-    /** Apache's default of {@code socket.send.buffer.bytes}, which most files in use repeat. */
-    private static final int DEFAULT_SEND_BUFFER_BYTES = 100 * 1024;
-
     private Listeners() {}
 
     static SocketServerConfig socketServerConfig(int brokerId, KafkaConfig config, BrokerSecurity security) {
@@ -27,7 +24,7 @@ final class Listeners {
                 endpoints(config, security.listeners(config)),
                 networkThreads(config.getInt("num.network.threads")),
                 new SocketServerConfig.SocketOptions(
-                        sendBufferBytes(config.getInt("socket.send.buffer.bytes")),
+                        config.getInt("socket.send.buffer.bytes"),
                         config.getInt("socket.receive.buffer.bytes"),
                         config.getInt("socket.listen.backlog.size")),
                 connectionLimits(config),
@@ -49,14 +46,6 @@ final class Listeners {
      */
     private static int networkThreads(int limit) {
         return Math.max(1, Math.min(limit, Runtime.getRuntime().availableProcessors() / 2));
-    }
-
-    /**
-     * Apache's default cuts an answer of 3 MB into thirty pieces, each with a switch of threads. The system chooses a larger
-     * buffer where a connection can use it.
-     */
-    private static int sendBufferBytes(int configured) {
-        return configured == DEFAULT_SEND_BUFFER_BYTES ? -1 : configured;
     }
 
     static SocketServerConfig.ConnectionLimits connectionLimits(KafkaConfig config) {

@@ -2,7 +2,9 @@ package io.barnabas.server.network;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.util.internal.PlatformDependent;
+import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Builds the pipeline of a listener's connections. */
@@ -18,6 +20,13 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
+        if (channel.localAddress() instanceof InetSocketAddress local
+                && channel.remoteAddress() instanceof InetSocketAddress remote) {
+            int bytes = services.config().socketOptions().sendBufferBytes(local.getAddress(), remote.getAddress());
+            if (bytes > 0) {
+                channel.config().setOption(ChannelOption.SO_SNDBUF, bytes);
+            }
+        }
         int index = nextIndex.getAndUpdate(i -> i == Integer.MAX_VALUE ? 0 : i + 1);
         Connection connection = new Connection(services, channel, endpoint, index);
         if (endpoint.security().protocol().usesTls()) {

@@ -229,10 +229,6 @@ public final class SocketServer implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ConnectionInitializer(endpoint, services));
-        int sendBytes = config.socketOptions().sendBufferBytes();
-        if (sendBytes > 0) {
-            bootstrap.childOption(ChannelOption.SO_SNDBUF, sendBytes);
-        }
         int receiveBytes = config.socketOptions().receiveBufferBytes();
         if (receiveBytes > 0) {
             // On the listening socket: a connection's window is agreed on before it is accepted.

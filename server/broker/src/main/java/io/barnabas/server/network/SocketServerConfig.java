@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 
@@ -36,6 +37,16 @@ public record SocketServerConfig(
     public record SocketOptions(int sendBufferBytes, int receiveBufferBytes, int listenBacklog) {
         /** Kafka's defaults. */
         public static final SocketOptions DEFAULT = new SocketOptions(100 * 1024, 100 * 1024, 50);
+
+        /**
+         * Returns SO_SNDBUF of a connection, or -1 for the system's choice. Most files repeat Apache's default, which
+         * limits a connection to 200 KB per round trip, so it applies only within this machine. There, with BBR, a larger
+         * buffer slows Apache's consumer down by a third.
+         */
+        int sendBufferBytes(InetAddress local, InetAddress remote) {
+            boolean isNear = remote.isLoopbackAddress() || remote.equals(local);
+            return isNear || sendBufferBytes != DEFAULT.sendBufferBytes ? sendBufferBytes : -1;
+        }
     }
 
     /**
