@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -47,6 +49,35 @@ class FailuresTest {
 
         // Then
         assertEquals(List.of(memory, assertion), fatal);
+    }
+
+    @Test
+    void shouldEndAServersProcessAfterAFatalErrorInATask() throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process server = new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), Server.class.getName())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertTrue(server.waitFor(60, TimeUnit.SECONDS));
+            assertEquals(1, server.exitValue());
+            assertEquals("started", server.inputReader().readLine());
+        } finally {
+            server.destroyForcibly();
+        }
+    }
+
+    /** Runs for ever, unless the error ends it. */
+    static final class Server {
+        private Server() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            Failures.haltOnFatalErrors();
+            System.out.println("started");
+            new GuardedScheduler("test", 1).execute(() -> {
+                throw new InternalError("expected by the test");
+            });
+            new CountDownLatch(1).await();
+        }
     }
 
     @Test
