@@ -1,6 +1,8 @@
 package io.barnabas.storage.producer;
 
 import io.barnabas.common.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The last sequence numbers of the producers that expired most recently. They prove that a batch has no predecessor that
@@ -35,6 +37,25 @@ final class ExpiredProducers {
             }
         }
         return false;
+    }
+
+    /**
+     * Returns the producers for a snapshot, the oldest first. They have no time stamp, so every broker that loads the
+     * snapshot finds them expired, whatever its producer.id.expiration.ms is. Apache's broker drops them.
+     */
+    List<ProducerStateEntry> entries() {
+        List<ProducerStateEntry> entries = new ArrayList<>(size);
+        for (int age = size; age > 0; age--) {
+            int i = Math.floorMod(next - age, CAPACITY);
+            long position = ring[2 * i + 1];
+            int lastSequence = ((int) position - 1) & Integer.MAX_VALUE;
+            ProducerStateEntry entry = new ProducerStateEntry(ring[2 * i]);
+            entry.addBatch(
+                    (short) (position >> Integer.SIZE),
+                    new BatchMetadata(lastSequence, 0, 0, RecordBatch.NO_TIMESTAMP));
+            entries.add(entry);
+        }
+        return entries;
     }
 
     void clear() {

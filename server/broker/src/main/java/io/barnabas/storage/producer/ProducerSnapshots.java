@@ -109,7 +109,7 @@ public final class ProducerSnapshots {
         }
         Path file = directory.resolve(fileName(offset));
         try {
-            ProducerSnapshotFile.write(file, producers.activeProducers(), sync);
+            ProducerSnapshotFile.write(file, producers.snapshotEntries(), sync);
         } catch (IOException e) {
             if (NoSpace.isIn(e)) {
                 LOG.debug("No room for snapshot {}", file, e);

@@ -274,6 +274,13 @@ public final class ProducerStateManager {
         return List.copyOf(producers.values());
     }
 
+    /** The producers that a snapshot contains: the known ones, and those that have expired last. */
+    List<ProducerStateEntry> snapshotEntries() {
+        List<ProducerStateEntry> entries = expired.entries();
+        entries.addAll(producers.values());
+        return entries;
+    }
+
     /** Returns the current state of all known producers by id. Later appends do not change it. */
     public List<ProducerStateEntry> describeProducers() {
         return producers.values().stream()

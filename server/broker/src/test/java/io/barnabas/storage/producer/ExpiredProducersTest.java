@@ -11,7 +11,11 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which batches of unknown producers a new leader accepts at once. Producer 7 has written sequence number 4. */
 class ExpiredProducersTest {
@@ -43,6 +47,25 @@ class ExpiredProducersTest {
 
         // Then
         assertAccepted(batch(7, 0, 5));
+    }
+
+    @Test
+    void shouldRememberThemThroughEveryRestartOfARoll(@TempDir Path directory) throws IOException {
+        // Given
+        producers.removeExpiredProducers(EXPIRATION_MS);
+
+        for (int end = 2; end < 4; end++) {
+            // When
+            ProducerSnapshots snapshots = new ProducerSnapshots(directory, List.of());
+            producers.updateMapEndOffset(end);
+            snapshots.take(producers, false);
+            producers.truncateFullyAndStartAt(0);
+            snapshots.truncateAndReload(producers, 0, end, EXPIRATION_MS);
+
+            // Then
+            assertAccepted(batch(7, 0, 5));
+            assertWaits(batch(7, 0, 6));
+        }
     }
 
     @Test

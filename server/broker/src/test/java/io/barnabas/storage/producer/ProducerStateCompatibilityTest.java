@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
@@ -47,6 +48,28 @@ class ProducerStateCompatibilityTest {
             accepted += new Twins(seed + round).run();
         }
         assertTrue(accepted > ROUNDS * STEPS / 10, accepted + " accepted");
+    }
+
+    @Test
+    void shouldLetKafkaDropTheExpiredProducersOfOurSnapshot() throws IOException {
+        // Given
+        ProducerStateManager ours = new ProducerStateManager(new TopicPartition("orders", 3), EXPIRATION_MS);
+        long now = 2L * EXPIRATION_MS;
+        ours.load(
+                List.of(
+                        new ProducerStateEntry(7, (short) 0, -1, 0, -1),
+                        new ProducerStateEntry(8, (short) 0, -1, now, -1)),
+                10,
+                now);
+        Path file = new ProducerSnapshots(temp).take(ours, false).orElseThrow();
+        assertEquals(2, ProducerSnapshotFile.read(file).size());
+
+        // When
+        var theirs = theirState(temp);
+        theirs.truncateAndReload(0, 10, now);
+
+        // Then
+        assertEquals(Set.of(8L), theirs.activeProducers().keySet());
     }
 
     private final class Twins {
