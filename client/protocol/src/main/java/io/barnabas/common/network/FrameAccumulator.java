@@ -38,6 +38,7 @@ public final class FrameAccumulator {
     private boolean guarded;
     private int refusedCapacity;
     private int believedBytes;
+    private int bufferedBeforeRead;
 
     /**
      * An empty accumulator.
@@ -60,9 +61,15 @@ public final class FrameAccumulator {
     public ByteBuf readBuffer(int guess) {
         guessBytes = Math.max(MIN_GUESS_BYTES, Math.min(guess, FREE_BYTES));
         if (buffer != null && buffer.writableBytes() > 0 && !isWaiting()) {
+            bufferedBeforeRead = buffer.readableBytes();
             return buffer.retain();
         }
         return allocator.ioBuffer(guessBytes);
+    }
+
+    /** How many bytes were just read. A buffer of {@link #readBuffer} can also contain earlier ones. Call it before {@link #add}. */
+    public int newBytesIn(ByteBuf bytes) {
+        return bytes.readableBytes() - (bytes == buffer ? bufferedBeforeRead : 0);
     }
 
     /** Takes over one reference to {@code bytes}: what was just read, in a buffer of {@link #readBuffer} or another. */

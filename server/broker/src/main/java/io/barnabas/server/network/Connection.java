@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.security.Authorizer;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -78,7 +79,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.channel = channel;
         this.listener = listener;
         this.index = index;
-        this.memory = new ConnectionMemory(services.memory(), this::scheduleMemoryGranted);
+        this.memory = new ConnectionMemory(services.memory().uncounted(), this::scheduleMemoryGranted);
         this.accumulator =
                 new FrameAccumulator(services.maxRequestBytes(), channel.alloc(), memory, this::checkLargeFrame);
         this.receiveAllocator = new FrameReceiveAllocator(accumulator);
@@ -99,7 +100,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        receivedBytes += bytes.readableBytes();
+        int newBytes = newBytesIn(bytes);
+        receivedBytes += newBytes;
         if (state.isClosed()) {
             bytes.release();
             return;
@@ -108,7 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         lastReadNs = services.time().nanoseconds();
         timer.onReady(lastReadNs);
         watch.onActivity();
-        metrics.onReceivedBytes(bytes.readableBytes());
+        metrics.onReceivedBytes(newBytes);
         accumulator.add(bytes);
         beginRequests();
     }
@@ -233,6 +235,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         resumeRequests();
     }
 
+    /** The client's principal is known for the first time. No later frame has begun. */
+    void onAuthenticated() {
+        MemoryPools pools = services.memory();
+        memory.use(gate.principal().equals(KafkaPrincipal.ANONYMOUS) ? pools.anonymous() : pools.users());
+        if (channel.pipeline().get(LoginMemory.Share.class) != null) {
+            channel.pipeline().remove(LoginMemory.Share.class);
+        }
+    }
+
     void onClientInformation(ClientInformation information) {
         clientInformation = information;
         LOG.debug("Connection {} is {} {}", id(), information.softwareName(), information.softwareVersion());
@@ -338,6 +349,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         return timer;
     }
 
+    int newBytesIn(ByteBuf read) {
+        return accumulator.newBytesIn(read);
+    }
+
     /** The bytes of requests that have arrived, decrypted. */
     long receivedBytes() {
         return receivedBytes;
@@ -414,7 +429,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 && !gate.isBusy()
                 && outstanding < MAX_IN_FLIGHT
                 && channel.isWritable()
-                && (outstanding == 0 || !services.memory().isExceeded());
+                && (outstanding == 0 || !memory.isExceeded());
     }
 
     private void muteFor(int delayMs) {

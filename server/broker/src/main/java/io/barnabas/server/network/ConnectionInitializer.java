@@ -1,10 +1,14 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.security.SecurityProtocol;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.util.internal.PlatformDependent;
 import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Builds the pipeline of a listener's connections. */
@@ -12,6 +16,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     private final ListenerEndpoint endpoint;
     private final ConnectionServices services;
     private final AtomicInteger nextIndex = new AtomicInteger();
+    private final Map<EventLoop, LoginMemory> loginMemories = new ConcurrentHashMap<>();
 
     ConnectionInitializer(ListenerEndpoint endpoint, ConnectionServices services) {
         this.endpoint = endpoint;
@@ -29,7 +34,15 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
         }
         int index = nextIndex.getAndUpdate(i -> i == Integer.MAX_VALUE ? 0 : i + 1);
         Connection connection = new Connection(services, channel, endpoint, index);
-        if (endpoint.security().protocol().usesTls()) {
+        SecurityProtocol protocol = endpoint.security().protocol();
+        if (protocol == SecurityProtocol.PLAINTEXT) {
+            connection.onAuthenticated();
+        } else {
+            LoginMemory memory = loginMemories.computeIfAbsent(channel.eventLoop(), loop -> newLoginMemory());
+            channel.pipeline()
+                    .addLast(memory.newShare(protocol.usesTls(), connection::newBytesIn, connection::closeFor));
+        }
+        if (protocol.usesTls()) {
             channel.pipeline()
                     .addLast(new TlsDetector(
                             endpoint.security(), services.loginThreads().handshakes(), connection));
@@ -44,5 +57,10 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
             channel.config().setRecvByteBufAllocator(connection.receiveAllocator());
         }
         channel.pipeline().addLast("kafka", connection);
+    }
+
+    private LoginMemory newLoginMemory() {
+        long ofListener = RequestMemory.defaultCapacity(PlatformDependent.maxDirectMemory());
+        return new LoginMemory(ofListener / services.sweepers().size(), services.time());
     }
 }

@@ -3,20 +3,32 @@ package io.barnabas.server.network;
 import io.barnabas.common.network.FrameMemory;
 
 /**
- * The memory that one connection holds for the frame it receives. The frame's size decides which of the {@link
+ * The memory that one connection holds for the frame it receives. The client and the frame's size decide which of the {@link
  * MemoryPools} it comes from.
  */
 final class ConnectionMemory implements FrameMemory {
-    private final MemoryPools pools;
-    private final MemoryLease usual;
-    private final MemoryLease large;
+    private final Runnable wakeUp;
+    private MemoryPools.Halves pools;
+    private MemoryLease usual;
+    private MemoryLease large;
     private MemoryLease ofArrivingFrame;
 
-    ConnectionMemory(MemoryPools pools, Runnable wakeUp) {
-        this.pools = pools;
-        this.usual = new MemoryLease(pools.usual(), wakeUp);
-        this.large = new MemoryLease(pools.large(), wakeUp);
-        this.ofArrivingFrame = usual;
+    ConnectionMemory(MemoryPools.Halves pools, Runnable wakeUp) {
+        this.wakeUp = wakeUp;
+        use(pools);
+    }
+
+    /** Changes the pools. Call it only between two frames. */
+    void use(MemoryPools.Halves newPools) {
+        pools = newPools;
+        usual = new MemoryLease(pools.usual(), wakeUp);
+        large = new MemoryLease(pools.large(), wakeUp);
+        ofArrivingFrame = usual;
+    }
+
+    /** Whether one of the pools has exceeded its capacity. */
+    boolean isExceeded() {
+        return pools.isExceeded();
     }
 
     @Override

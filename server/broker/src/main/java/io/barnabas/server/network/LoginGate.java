@@ -94,6 +94,7 @@ final class LoginGate {
             certificatePrincipal = security.principalOf(session);
             if (login == null) {
                 connection.metrics().onLogin(false);
+                connection.onAuthenticated();
             }
         } catch (IllegalArgumentException e) {
             fail(e.getMessage());
@@ -153,6 +154,7 @@ final class LoginGate {
                 connection.metrics().onRepeatedLogin(login.lastDurationNs());
             } else {
                 connection.metrics().onLogin(canRepeat);
+                connection.onAuthenticated();
             }
         }
     }

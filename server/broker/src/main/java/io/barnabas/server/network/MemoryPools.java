@@ -1,49 +1,69 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
+import java.util.List;
 
 /**
- * The memory for requests. One half is for requests up to 1 MiB, the default limit of clients, and one for larger ones.
- * So very large requests cannot take the memory of the usual ones.
+ * The memory for requests. Clients without a name have their own, so that an open listener cannot delay the users of another one.
+ *
+ * @param users for authenticated clients
+ * @param anonymous for clients of listeners that admit them without credentials
+ * @param uncounted for connections before their authentication, which {@link LoginMemory} limits. It never makes them wait
  */
-record MemoryPools(RequestMemory usual, RequestMemory large) {
+record MemoryPools(Halves users, Halves anonymous, Halves uncounted) {
     /** 1 MiB of records, the default of max.request.size, and room for the fields around them. */
     static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 
-    private static final int POOLS = 2;
+    /**
+     * One half is for requests up to 1 MiB, the default limit of clients, and one for larger ones. So very large requests cannot
+     * take the memory of the usual ones.
+     */
+    record Halves(RequestMemory usual, RequestMemory large) {
+        Halves(long bytes, Time time) {
+            this(new RequestMemory(bytes / 2, time), new RequestMemory(bytes / 2, time));
+        }
 
-    /** Pools that together have a capacity of so many bytes. */
-    static MemoryPools ofCapacity(long bytes, Time time) {
-        return new MemoryPools(new RequestMemory(bytes / POOLS, time), new RequestMemory(bytes / POOLS, time));
+        /** Whether one of them has exceeded its capacity. */
+        boolean isExceeded() {
+            return usual.isExceeded() || large.isExceeded();
+        }
     }
 
-    /** Whether one of the pools has exceeded its capacity. */
-    boolean isExceeded() {
-        return usual.isExceeded() || large.isExceeded();
+    /** Pools with a capacity of so many bytes for each kind of client. */
+    static MemoryPools ofCapacity(long bytes, Time time) {
+        return new MemoryPools(new Halves(bytes, time), new Halves(bytes, time), new Halves(Long.MAX_VALUE, time));
+    }
+
+    /** The pools that have a limit. */
+    List<RequestMemory> counted() {
+        return List.of(users.usual(), users.large(), anonymous.usual(), anonymous.large());
     }
 
     /** Bytes granted at this moment. */
     long usedBytes() {
-        return usual.usedBytes() + large.usedBytes();
+        return counted().stream().mapToLong(RequestMemory::usedBytes).sum();
     }
 
-    /** Bytes that can be granted in total. */
+    /** Bytes that can be granted to one kind of client. */
     long capacity() {
-        return usual.capacity() + large.capacity();
+        return users.usual().capacity() + users.large().capacity();
     }
 
     /** Connections that wait for memory. */
     int waiting() {
-        return usual.waiting() + large.waiting();
+        return counted().stream().mapToInt(RequestMemory::waiting).sum();
     }
 
     /** The recent part of the time in which requests waited for memory, from 0 to 1. */
     double depletedRatio() {
-        return Math.max(usual.depletedNs().rate(1), large.depletedNs().rate(1));
+        return counted().stream()
+                .mapToDouble(pool -> pool.depletedNs().rate(1))
+                .max()
+                .orElseThrow();
     }
 
     /** How long requests have waited for memory, milliseconds. */
     double depletedMs() {
-        return (usual.depletedNs().count() + large.depletedNs().count()) / 1e6;
+        return counted().stream().mapToLong(pool -> pool.depletedNs().count()).sum() / 1e6;
     }
 }

@@ -93,8 +93,7 @@ public final class NetworkMetrics {
         gauge("RequestChannel", "ResponseQueueSize", () -> processors.stream()
                 .mapToInt(processor -> processor.loop.pendingTasks())
                 .sum());
-        registry.attribute(memory.usual().depletedNs());
-        registry.attribute(memory.large().depletedNs());
+        memory.counted().forEach(pool -> registry.attribute(pool.depletedNs()));
         gauge("SocketServer", "MemoryPoolUsed", memory::usedBytes);
         gauge("SocketServer", "MemoryPoolAvailable", () -> Math.max(memory.capacity() - memory.usedBytes(), 0));
         for (int i = 0; i < processors.size(); i++) {

@@ -9,6 +9,7 @@
  * <p>A peer can make the broker hold at most:
  * <ul>
  * <li>its channel (a few KiB) while it is idle between requests;
+ *   <li>a share of its listener's {@link io.barnabas.server.network.LoginMemory} until it is authenticated;
  *   <li>64 KiB of an incomplete request, or 16 KiB of a larger one; beyond that, shares of the common {@link
  *       io.barnabas.server.network.MemoryPools}, which idle connections lose;
  *   <li>{@code Connection#MAX_IN_FLIGHT} unanswered requests, and no further request while it

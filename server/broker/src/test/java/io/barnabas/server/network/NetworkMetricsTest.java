@@ -53,6 +53,20 @@ class NetworkMetricsTest {
     }
 
     @Test
+    void shouldCountEachByteOfALargeRequestOnce() {
+        try (TestSocketServer broker = TestSocketServer.start();
+                TestClient client = broker.connect()) {
+            broker.server.metrics().register(metrics);
+            byte[] request = TestClient.produce(1, 900_000);
+
+            client.send(request);
+            client.receive();
+
+            assertEquals(request.length, sum("incoming-byte-total"));
+        }
+    }
+
+    @Test
     void shouldCountConnectionsAndWhatTheyTransfer() {
         try (TestSocketServer broker = TestSocketServer.start()) {
             broker.server.metrics().register(metrics);

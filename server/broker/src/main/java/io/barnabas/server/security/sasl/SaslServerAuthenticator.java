@@ -153,12 +153,18 @@ public final class SaslServerAuthenticator {
             onStep.accept(finish(exchange(message)));
             return;
         }
+        if (!servers.waitingBytes().tryAcquire(message.length)) {
+            onStep.accept(finish(new Step(null, 0, BUSY)));
+            return;
+        }
         try {
             blocking.execute(() -> {
+                servers.waitingBytes().release(message.length);
                 Step step = exchange(message);
                 eventLoop.execute(() -> onStep.accept(finish(step)));
             });
         } catch (RejectedExecutionException e) {
+            servers.waitingBytes().release(message.length);
             onStep.accept(finish(new Step(null, 0, BUSY)));
         }
     }

@@ -3,11 +3,12 @@ package io.barnabas.server.security.sasl;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 
-/** The SASL mechanisms of one listener. Immutable and thread-safe. */
+/** The SASL mechanisms of one listener. Thread-safe. */
 public final class SaslServers {
     /** Starts the server's side of one login. */
     @FunctionalInterface
@@ -29,7 +30,11 @@ public final class SaslServers {
         }
     }
 
+    /** Limits the messages that wait for a login thread. They stay there when their connection is closed. */
+    static final int MAX_WAITING_BYTES = 16 * 1024 * 1024;
+
     private final Map<String, Mechanism> mechanisms;
+    private final Semaphore waitingBytes = new Semaphore(MAX_WAITING_BYTES);
 
     /** @param mechanisms by their names in SASL */
     SaslServers(Map<String, Mechanism> mechanisms) {
@@ -39,6 +44,11 @@ public final class SaslServers {
     /** The names of the enabled mechanisms. */
     public List<String> names() {
         return mechanisms.keySet().stream().sorted().toList();
+    }
+
+    /** One permit for each byte. */
+    Semaphore waitingBytes() {
+        return waitingBytes;
     }
 
     /** The mechanism, or null if it is not enabled. */

@@ -1,5 +1,6 @@
 package io.barnabas.server.security.sasl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -51,6 +52,29 @@ class SaslServerAuthenticatorTest {
         server.evaluate(client.evaluateChallenge(new byte[0]), Runnable::run, steps::add);
         server.evaluate(client.evaluateChallenge(steps.get(0).token()), Runnable::run, steps::add);
         return steps.get(1);
+    }
+
+    @Test
+    void shouldLimitTheBytesThatWaitForALoginThread() {
+        // Given
+        SaslServers servers = new SaslServers(
+                Map.of("PLAIN", new SaslServers.Mechanism(() -> new PlainServer(Map.of()), true, 0, name -> name)));
+        List<Runnable> waiting = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
+        Runnable logIn = () -> {
+            SaslServerAuthenticator login = new SaslServerAuthenticator(servers, waiting::add, time);
+            login.choose("PLAIN");
+            login.evaluate(
+                    "x".repeat(SaslServers.MAX_WAITING_BYTES / 2 + 1).getBytes(UTF_8), Runnable::run, steps::add);
+        };
+        // When, then
+        logIn.run();
+        logIn.run();
+        assertEquals(1, waiting.size());
+        assertTrue(steps.get(0).refusal().contains("too many logins"));
+        waiting.remove(0).run();
+        logIn.run();
+        assertEquals(1, waiting.size());
     }
 
     @Test

@@ -1,0 +1,120 @@
+package io.barnabas.server.network;
+
+import io.barnabas.common.Time;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+
+/**
+ * Limits the memory of connections that are not authenticated yet, for one listener on one event loop. Used only there.
+ *
+ * <p>Everything that such a connection has sent counts, because TLS, the current frame or a SASL mechanism may keep it. A silent
+ * connection counts nothing. No connection waits for this memory, because a login would then wait behind strangers. Instead,
+ * connections are closed while the limit is exceeded:
+ * <ol>
+ *   <li>those that have not finished their login in {@link #PATIENCE_NS},
+ *   <li>then those that have sent most. Of similar ones the newest is closed, so that logins succeed while very many clients connect.
+ * </ol>
+ */
+final class LoginMemory {
+    static final long PATIENCE_NS = 10_000_000_000L;
+
+    /** Most logins send less. Sizes are compared in this unit. */
+    private static final int USUAL_BYTES = 8 * 1024;
+
+    // Estimates of what a connection holds.
+    private static final int CONNECTION_BYTES = 4 * 1024;
+    private static final int TLS_BYTES = 16 * 1024;
+    private static final int PER_RECEIVED_BYTE = 2;
+
+    private final long capacityBytes;
+    private final Time time;
+    private final Set<Share> byAge = new LinkedHashSet<>();
+    private final TreeSet<Share> bySize =
+            new TreeSet<>(Comparator.comparingLong((Share share) -> share.receivedBytes / USUAL_BYTES)
+                    .thenComparingLong(share -> share.number));
+    private long usedBytes;
+    private long shares;
+
+    LoginMemory(long capacityBytes, Time time) {
+        this.capacityBytes = capacityBytes;
+        this.time = time;
+    }
+
+    /**
+     * The first handler of a new connection. Remove it when the client is authenticated.
+     *
+     * @param newBytes how many bytes of a buffer were just read
+     * @param close closes the connection for a reason
+     */
+    Share newShare(boolean usesTls, ToIntFunction<ByteBuf> newBytes, Consumer<String> close) {
+        return new Share(CONNECTION_BYTES + (usesTls ? TLS_BYTES : 0), newBytes, close);
+    }
+
+    /** One login can always finish, whatever {@code sasl.server.max.receive.size} allows. */
+    private void closeExcess() {
+        while (usedBytes > capacityBytes && byAge.size() > 1) {
+            Share oldest = byAge.iterator().next();
+            Share victim = time.nanoseconds() - oldest.startNs > PATIENCE_NS ? oldest : bySize.last();
+            victim.end();
+            victim.close.accept("it is not authenticated, and the memory for such connections is used up");
+        }
+    }
+
+    /** Counts the bytes of one connection. */
+    final class Share extends ChannelInboundHandlerAdapter {
+        private final int fixedBytes;
+        private final ToIntFunction<ByteBuf> newBytes;
+        private final Consumer<String> close;
+        private long number;
+        private long startNs;
+        private long receivedBytes;
+        private boolean ended;
+
+        private Share(int fixedBytes, ToIntFunction<ByteBuf> newBytes, Consumer<String> close) {
+            this.fixedBytes = fixedBytes;
+            this.newBytes = newBytes;
+            this.close = close;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            int bytes = newBytes.applyAsInt((ByteBuf) message);
+            // First, because these bytes may complete the login.
+            context.fireChannelRead(message);
+            if (ended || bytes == 0) {
+                return;
+            }
+            if (byAge.add(this)) {
+                number = ++shares;
+                startNs = time.nanoseconds();
+                usedBytes += fixedBytes;
+            }
+            bySize.remove(this);
+            receivedBytes += bytes;
+            bySize.add(this);
+            usedBytes += (long) PER_RECEIVED_BYTE * bytes;
+            closeExcess();
+        }
+
+        /** Also called when the connection is closed. */
+        @Override
+        public void handlerRemoved(ChannelHandlerContext context) {
+            end();
+        }
+
+        private void end() {
+            ended = true;
+            if (byAge.remove(this)) {
+                bySize.remove(this);
+                usedBytes -= fixedBytes + PER_RECEIVED_BYTE * receivedBytes;
+            }
+        }
+    }
+}
