@@ -1,7 +1,15 @@
 package io.barnabas.server.handler;
 
+import io.barnabas.common.ClientText;
+
 /** The name and version of the client's software (KIP-511). */
 public record ClientInformation(String softwareName, String softwareVersion) {
     /** For clients that have not told. */
     public static final ClientInformation UNKNOWN = new ClientInformation("unknown", "unknown");
+
+    /** Both are shortened: a client sends them before its login, and the metrics keep them. */
+    public ClientInformation {
+        softwareName = ClientText.shorten(softwareName);
+        softwareVersion = ClientText.shorten(softwareVersion);
+    }
 }

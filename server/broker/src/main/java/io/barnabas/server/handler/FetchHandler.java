@@ -3,6 +3,7 @@ package io.barnabas.server.handler;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.cluster.LogReadInfo;
+import io.barnabas.common.ClientText;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
@@ -139,7 +140,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     }
 
     private static ClientMetadata clientOf(FetchRequestData request, RequestContext context) {
-        return new ClientMetadata(request.rackId(), context.listenerName());
+        // A fetch session keeps the rack.
+        return new ClientMetadata(ClientText.shorten(request.rackId()), context.listenerName());
     }
 
     private FetchParams paramsOf(FetchRequestData request, RequestContext context) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import io.barnabas.common.ClientText;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -40,10 +41,13 @@ final class ClientLimits {
             Double limit = null;
             if (!clientId.isEmpty()) {
                 limit = ofClientIds.get(clientId);
-                limit = limit == null ? ofDefaultClientId : limit;
+                if (limit != null) {
+                    return new Limit(limit, new Client(user, clientId));
+                }
+                limit = ofDefaultClientId;
             }
             if (limit != null) {
-                return new Limit(limit, new Client(user, clientId));
+                return new Limit(limit, new Client(user, ClientText.shorten(clientId)));
             }
             limit = ofUser;
             return limit == null ? null : new Limit(limit, new Client(user, ""));

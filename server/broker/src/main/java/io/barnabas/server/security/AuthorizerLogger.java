@@ -1,5 +1,6 @@
 package io.barnabas.server.security;
 
+import io.barnabas.common.ClientText;
 import io.barnabas.common.LogText;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclClient;
@@ -55,6 +56,10 @@ public final class AuthorizerLogger {
                     + ":" + (name == null ? "UNKNOWN:NONE" : "LITERAL:" + name) + " for request = " + api.name
                     + " with resourceRefCount = " + references;
             return LogText.escape(line);
+        }
+
+        Access shortened() {
+            return new Access(api, principal, address, operation, type, ClientText.shorten(name), references);
         }
     }
 
@@ -133,7 +138,7 @@ public final class AuthorizerLogger {
                 type,
                 name,
                 audit.references());
-        if (level != Level.INFO || isToBeLogged(access)) {
+        if (level != Level.INFO || isToBeLogged(access.shortened())) {
             LOG.atLevel(level).log(access.line(allowed));
         }
     }

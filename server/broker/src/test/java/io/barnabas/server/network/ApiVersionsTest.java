@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.handler.ClientInformation;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -17,6 +18,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ApiVersionsTest {
     private static final int CORRELATION_BYTES = 4;
+
+    @Test
+    void shouldKeepOnlyTheStartOfALongSoftwareName() {
+        ClientInformation client = new ClientInformation("n".repeat(30_000), "v".repeat(30_000));
+
+        assertTrue(client.toString().length() < 1_000);
+    }
 
     @Test
     void shouldListWhatIsServedInEveryVersion() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ClientText;
 import io.barnabas.common.Time;
 import io.barnabas.metadata.ConfigEntity;
 import java.net.InetAddress;
@@ -60,6 +61,23 @@ class ClientQuotasTest {
         // When / Then
         assertEquals((first + 1) * WINDOWS_S, quotas.fetch().burst("alice", "app"));
         assertEquals(Double.POSITIVE_INFINITY, quotas.produce().burst("alice", "app"), "another quota");
+    }
+
+    @Test
+    void shouldTellLongClientIdsApartWithoutKeepingThem() {
+        // Given
+        set("users/<default>/clients/<default>", "producer_byte_rate", "1000");
+        String id = "x".repeat(30_000);
+
+        // When
+        assertTrue(quotas.produce().record("mallory", id + 1, 1_000_000) > 0);
+        assertEquals(0, quotas.produce().record("mallory", id + 2, 1));
+
+        // Then
+        for (ClientLimits.Client client : quotas.produce().clients()) {
+            assertTrue(client.clientId().length() <= ClientText.MAX_CHARS);
+            assertTrue(quotas.produce().isLimited(client));
+        }
     }
 
     @Test

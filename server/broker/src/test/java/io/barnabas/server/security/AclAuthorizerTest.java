@@ -85,6 +85,20 @@ class AclAuthorizerTest {
     }
 
     @Test
+    void shouldKeepOnlyTheStartOfALongNameUntilTheReport() {
+        // Given
+        logger.setLevel(Level.INFO);
+        String name = "x".repeat(30_000);
+        // When
+        isAllowed(AclOperation.CREATE, name);
+        isAllowed(AclOperation.CREATE, name);
+        log.report();
+        // Then
+        assertTrue(lines.get(0).contains(name));
+        assertTrue(lines.get(1).length() < 1_000);
+    }
+
+    @Test
     void shouldLogDecisionsInApachesWords() {
         // Given
         Request admin = new Request(new KafkaPrincipal("User", "admin"), ApiKeys.UPDATE_METADATA);
