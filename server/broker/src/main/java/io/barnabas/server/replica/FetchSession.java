@@ -21,6 +21,9 @@ public final class FetchSession {
     /** A partition within a session: by topic id where the session uses ids, else by name. */
     record Key(Object topic, int partition) {}
 
+    /** About what the objects of one partition take of the heap. */
+    private static final int PARTITION_BYTES = 200;
+
     private final int id;
     private final boolean privileged;
     private final boolean usesTopicIds;
@@ -32,14 +35,15 @@ public final class FetchSession {
     /** The size of the map, for readers without the lock. */
     private volatile int size;
 
+    private long bytes;
+
     FetchSession(int id, boolean privileged, boolean usesTopicIds, long nowMs, List<FetchPartition> wanted) {
         this.id = id;
         this.privileged = privileged;
         this.usesTopicIds = usesTopicIds;
         this.creationMs = nowMs;
         this.lastUsedMs = nowMs;
-        wanted.forEach(partition -> partitions.put(keyOf(partition), partition));
-        this.size = partitions.size();
+        wanted.forEach(this::add);
     }
 
     /** The epoch after the largest one is 1, because 0 and -1 have a special meaning. */
@@ -77,6 +81,11 @@ public final class FetchSession {
         return size;
     }
 
+    /** An estimate of the memory that the session holds. */
+    synchronized long bytes() {
+        return bytes;
+    }
+
     /** Accepts a request if it carries the expected epoch, and expects the next one then. */
     synchronized boolean advance(int requestEpoch, long nowMs) {
         if (requestEpoch != epoch) {
@@ -92,13 +101,13 @@ public final class FetchSession {
     }
 
     synchronized void add(FetchPartition partition) {
-        partitions.put(keyOf(partition), partition);
+        bytes += bytesOf(partition) - bytesOf(partitions.put(keyOf(partition), partition));
         size = partitions.size();
         order = null;
     }
 
     synchronized void forget(String topic, Uuid topicId, int partition) {
-        partitions.remove(new Key(usesTopicIds ? topicId : topic, partition));
+        bytes -= bytesOf(partitions.remove(new Key(usesTopicIds ? topicId : topic, partition)));
         size = partitions.size();
         order = null;
     }
@@ -128,6 +137,15 @@ public final class FetchSession {
             }
         }
         return found;
+    }
+
+    /** With topic ids the names are the broker's own objects. */
+    private long bytesOf(FetchPartition partition) {
+        if (partition == null) {
+            return 0;
+        }
+        return PARTITION_BYTES
+                + (usesTopicIds ? 0 : (long) Character.BYTES * partition.topic().length());
     }
 
     private Key keyOf(FetchPartition partition) {

@@ -3,22 +3,32 @@ package io.barnabas.server.replica;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The fetch sessions of this broker, at most max.incremental.fetch.session.cache.slots. When all slots are taken, a new session
  * evicts the least recently used one if that has been idle for more than two minutes. Otherwise a follower's session evicts a
  * consumer's. Otherwise it evicts one of its own kind that is two minutes old and has fewer partitions. If there is none, the
  * fetcher continues without a session.
+ *
+ * <p>Clients choose the number and the names of their partitions, also without any permission. So the sessions of consumers
+ * together have a limit in bytes, and those of followers have another one. Beyond it the idle sessions are evicted, then the largest.
  */
 public final class FetchSessionCache {
     /** The minimum age or idle time of a session before a session of the same kind can evict it. */
     static final long MIN_EVICTION_MS = 120_000;
 
+    private static final int SHARE_OF_HEAP = 16;
+
     private final int slots;
+    private final long maxBytes;
     private final IntSupplier randomIds;
     /** Changed under the lock. Metrics read it without. */
     private final Map<Integer, FetchSession> sessions = new ConcurrentHashMap<>();
@@ -30,7 +40,12 @@ public final class FetchSessionCache {
      * @param randomIds random session ids, so that no client uses another one's session by chance
      */
     public FetchSessionCache(int slots, IntSupplier randomIds) {
+        this(slots, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, randomIds);
+    }
+
+    FetchSessionCache(int slots, long maxBytes, IntSupplier randomIds) {
         this.slots = slots;
+        this.maxBytes = maxBytes;
         this.randomIds = randomIds;
     }
 
@@ -77,7 +92,24 @@ public final class FetchSessionCache {
         }
         FetchSession session = new FetchSession(newId(), privileged, usesTopicIds, nowMs, wanted);
         sessions.put(session.id(), session);
-        return session;
+        return makeRoom(session, nowMs) ? session : null;
+    }
+
+    /** Evicts sessions until the bytes of a new or grown one fit. Returns false if it was evicted itself. */
+    synchronized boolean makeRoom(FetchSession grown, long nowMs) {
+        List<FetchSession> sameKind = sessions.values().stream()
+                .filter(session -> session.isPrivileged() == grown.isPrivileged())
+                .collect(Collectors.toCollection(ArrayList::new));
+        Comparator<FetchSession> dispensable = Comparator.comparing(
+                        (FetchSession session) -> nowMs - session.lastUsedMs() > MIN_EVICTION_MS)
+                .thenComparingLong(FetchSession::bytes);
+        while (sameKind.stream().mapToLong(FetchSession::bytes).sum() > maxBytes) {
+            FetchSession victim = Collections.max(sameKind, dispensable);
+            sameKind.remove(victim);
+            sessions.remove(victim.id());
+            evictions.mark();
+        }
+        return sameKind.contains(grown);
     }
 
     private int newId() {

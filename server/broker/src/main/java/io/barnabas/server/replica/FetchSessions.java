@@ -71,6 +71,7 @@ public final class FetchSessions {
         if (!session.advance(request.sessionEpoch(), nowMs.getAsLong())) {
             return FetchContext.refused(Errors.INVALID_FETCH_SESSION_EPOCH);
         }
+        long bytesBefore = session.bytes();
         for (FetchTopic topic : request.topics()) {
             String name = nameOf(topic.topic(), topic.topicId(), version);
             for (FetchRequestData.FetchPartition partition : topic.partitions()) {
@@ -86,6 +87,9 @@ public final class FetchSessions {
             for (int partition : topic.partitions()) {
                 session.forget(topic.topic(), topic.topicId(), partition);
             }
+        }
+        if (session.bytes() > bytesBefore && !cache.makeRoom(session, nowMs.getAsLong())) {
+            return FetchContext.refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
         if (session.size() == 0) {
             cache.remove(session.id());

@@ -28,7 +28,7 @@ class FetchSessionsTest {
 
     private long nowMs = 1_000_000;
     private int nextId = 41;
-    private final FetchSessionCache cache = new FetchSessionCache(2, () -> ++nextId);
+    private final FetchSessionCache cache = new FetchSessionCache(2, 100_000, () -> ++nextId);
     private final MetadataCache metadataCache = new MetadataCache();
     private final FetchSessions sessions =
             new FetchSessions(cache, id -> metadataCache.image().topicName(id), () -> nowMs);
@@ -208,6 +208,39 @@ class FetchSessionsTest {
         assertEquals(0, sessions.maybeCreateSession(follower, true, BY_NAME));
         nowMs += FetchSessionCache.MIN_EVICTION_MS;
         assertEquals(FetchSession.INVALID_SESSION_ID, newSession(BY_NAME, 0, 1, 2));
+    }
+
+    @Test
+    void shouldEvictTheLargestSessionWhenTheBytesAreUsedUp() {
+        // Given
+        int large = sessions.maybeCreateSession(sessions.contextOf(longName(0, 0, 0), BY_NAME), false, BY_NAME);
+        int small = newSession(BY_NAME, 0);
+
+        // When / Then: a session cannot grow beyond the limit
+        assertError(Errors.NONE, sessions.contextOf(longName(large, 1, 0), BY_NAME));
+        assertError(Errors.FETCH_SESSION_ID_NOT_FOUND, sessions.contextOf(longName(large, 2, 1), BY_NAME));
+
+        // When / Then: nor begin beyond it
+        FetchContext tooLarge = sessions.contextOf(longName(0, 0, 0, 1), BY_NAME);
+        assertEquals(FetchSession.INVALID_SESSION_ID, sessions.maybeCreateSession(tooLarge, false, BY_NAME));
+        assertNotNull(cache.get(small));
+        assertEquals(1, cache.size());
+    }
+
+    @Test
+    void shouldCountTheBytesOfFollowersApart() {
+        // When
+        sessions.maybeCreateSession(sessions.contextOf(longName(0, 0, 0), BY_NAME), true, BY_NAME);
+        sessions.maybeCreateSession(sessions.contextOf(longName(0, 0, 0), BY_NAME), false, BY_NAME);
+        // Then
+        assertEquals(2, cache.size());
+    }
+
+    /** Each partition counts more than half of the cache's bytes. */
+    private static FetchRequestData longName(int sessionId, int epoch, int... partitions) {
+        FetchRequestData request = request(sessionId, epoch, partitions);
+        request.topics().get(0).setTopic("x".repeat(30_000));
+        return request;
     }
 
     private int newSession(short version, int... partitions) {
