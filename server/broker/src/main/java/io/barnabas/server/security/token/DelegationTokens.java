@@ -14,7 +14,9 @@ import io.barnabas.server.security.KafkaPrincipal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class DelegationTokens {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DelegationTokenManagerZk");
+
+    /** Every broker keeps all tokens, and users need no permission for their own. This is enough for 7,000 of them. */
+    private static final long MAX_BYTES_PER_OWNER = 4 * 1024 * 1024;
+
+    private static final int TOKEN_BYTES = 512;
+    private static final int RENEWER_BYTES = 48;
 
     /**
      * The settings of delegation tokens. Times are in milliseconds.
@@ -67,6 +76,7 @@ public final class DelegationTokens {
     private final Supplier<Uuid> uuids;
     private final ScheduledExecutorService timers;
     private final TokenCache cache;
+    private final Set<DelegationToken> beingCreated = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private CompletableFuture<Void> deletions = CompletableFuture.completedFuture(null);
 
@@ -125,10 +135,34 @@ public final class DelegationTokens {
                 nowMs,
                 Math.min(maxMs, later(nowMs, settings.expiryTimeMs())),
                 maxMs);
+        beingCreated.add(token);
+        return store(token).whenComplete((created, failure) -> beingCreated.remove(token));
+    }
+
+    private CompletableFuture<SignedToken> store(DelegationToken token) {
+        long bytes = Stream.concat(beingCreated.stream(), cache.all().stream().map(SignedToken::token))
+                .filter(each -> each.owner().equals(token.owner()))
+                .mapToLong(DelegationTokens::bytesOf)
+                .sum();
+        if (bytes > MAX_BYTES_PER_OWNER) {
+            LOG.warn(
+                    "Refusing a delegation token for {}, whose tokens would exceed {} bytes",
+                    token.owner(),
+                    MAX_BYTES_PER_OWNER);
+            return CompletableFuture.failedFuture(new ApiException(Errors.POLICY_VIOLATION));
+        }
         return alter(token.id(), none -> Optional.of(token)).thenApply(created -> {
             LOG.info("Created a delegation token: {} for owner: {}", token.id(), token.owner());
             return cache.get(token.id());
         });
+    }
+
+    /** An estimate of the memory that a token takes. */
+    private static long bytesOf(DelegationToken token) {
+        return TOKEN_BYTES
+                + token.renewers().stream()
+                        .mapToLong(name -> RENEWER_BYTES + (long) Character.BYTES * name.length())
+                        .sum();
     }
 
     /**

@@ -72,6 +72,21 @@ class DelegationTokensTest {
     }
 
     @Test
+    void shouldLimitTheBytesOfTheTokensOfOneOwner() {
+        // Given
+        List<KafkaPrincipal> renewers = List.of(new KafkaPrincipal("User", "x".repeat(32_000)));
+        SignedToken last = null;
+        for (int i = 0; i < 64; i++) {
+            last = tokens.create(ALICE, ALICE, renewers, -1).join();
+        }
+        // When, then
+        assertEquals(Errors.POLICY_VIOLATION, error(tokens.create(ALICE, ALICE, renewers, -1)));
+        assertNotNull(tokens.create(BOB, BOB, renewers, -1).join());
+        tokens.expire(ALICE, last.hmac(), -1).join();
+        assertNotNull(tokens.create(ALICE, ALICE, renewers, -1).join());
+    }
+
+    @Test
     void shouldComputeTheHmacsOfApache() {
         // Given: recorded with Apache Kafka 3.9.2 and this key.
         store.tokens.put(
