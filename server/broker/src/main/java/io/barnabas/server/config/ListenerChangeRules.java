@@ -1,17 +1,24 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.SecurityProtocol;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Checks changes of the listeners of a running broker (KIP-226). */
 final class ListenerChangeRules {
     /** Besides {@code ssl.*}, the settings that an existing listener follows. */
     private static final Set<String> FOLLOWED =
             Set.of("max.connections", "max.connection.creation.rate", "num.network.threads");
+
+    private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
+    private static final String MAX_REAUTH = "connections.max.reauth.ms";
 
     private ListenerChangeRules() {}
 
@@ -21,13 +28,14 @@ final class ListenerChangeRules {
      * @throws ConfigException if they cannot change in this way
      */
     static void throwIfInvalid(KafkaConfig before, KafkaConfig after) {
-        if (before.listeners().equals(after.listeners())) {
-            return;
-        }
+        boolean listenersChange = !before.listeners().equals(after.listeners());
         for (Listener present : before.listeners().listeners()) {
             Optional<Listener> changed = after.listeners().listener(present.name());
             if (changed.isPresent()) {
-                throwIfInvalid(before, after, present, changed.get());
+                if (listenersChange) {
+                    throwIfInvalid(before, after, present, changed.get());
+                }
+                throwIfLoginsChange(before, after, present);
             }
         }
         for (String name : before.listeners().betweenBrokers()) {
@@ -59,6 +67,38 @@ final class ListenerChangeRules {
             }
         });
         return settings;
+    }
+
+    /** Apache's broker accepts such a change and ignores it until its restart. A removed user could still log in. */
+    private static void throwIfLoginsChange(KafkaConfig before, KafkaConfig after, Listener listener) {
+        Map<String, Object> wanted = loginSettings(after, listener);
+        Set<String> changed = new TreeSet<>();
+        loginSettings(before, listener).forEach((key, value) -> {
+            if (!Objects.equals(value, wanted.get(key))) {
+                changed.add(key);
+            }
+        });
+        if (!changed.isEmpty()) {
+            throw new ConfigException(
+                    "The listener " + listener.name() + " cannot change " + String.join(", ", changed)
+                            + " while it is open. Remove the listener and add it with the new settings, or change them while the broker is stopped.");
+        }
+    }
+
+    /** The settings that decide who logs in, and under which name. A listener reads them once. */
+    private static Map<String, Object> loginSettings(KafkaConfig config, Listener listener) {
+        ListenerSettings settings = new ListenerSettings(config, listener.name());
+        Map<String, Object> values = new HashMap<>();
+        if (listener.securityProtocol() == SecurityProtocol.SSL) {
+            values.put(MAPPING_RULES, settings.value(MAPPING_RULES));
+        } else if (listener.securityProtocol().usesSasl()) {
+            for (Object each : (List<?>) settings.value("sasl.enabled.mechanisms")) {
+                String mechanism = each.toString();
+                settings.sasl(mechanism).forEach((key, value) -> values.put(key + " of " + mechanism, value));
+                values.put(MAX_REAUTH + " of " + mechanism, settings.value(mechanism, MAX_REAUTH));
+            }
+        }
+        return values;
     }
 
     /** The other brokers would consider this one dead before they learn the new address. */

@@ -2,6 +2,7 @@ package io.barnabas.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,6 +64,27 @@ class ListenerChangeRulesTest {
 
         assertEquals(message, refused.getMessage());
         assertEquals(Errors.INVALID_REQUEST, refused.error());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listener.name.more.plain.sasl.jaas.config,without alice,sasl.jaas.config of PLAIN",
+        "sasl.enabled.mechanisms,PLAIN,sasl.enabled.mechanisms of PLAIN",
+        "listener.name.more.connections.max.reauth.ms,1000,connections.max.reauth.ms of PLAIN",
+    })
+    void shouldRefuseLoginSettingsThatAnOpenListenerWouldIgnore(String key, String value, String named) {
+        BrokerConfigs broker = BrokerConfigs.of(Configs.config("broker.id=0;listeners=PLAINTEXT://:1,MORE://:2;"
+                + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,MORE:SASL_PLAINTEXT;"
+                + "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256;listener.name.more.plain.sasl.jaas.config=with alice"));
+        ConfigOp change = new ConfigOp(key, ConfigOp.Type.SET, value);
+
+        ApiException refused =
+                assertThrows(ApiException.class, () -> ConfigChanges.alterBroker(broker, 0, "0", List.of(change)));
+
+        assertTrue(refused.getMessage().contains(named), refused.getMessage());
+        assertFalse(refused.getMessage().contains("alice"));
+        ConfigOp removal = new ConfigOp("listeners", ConfigOp.Type.SET, "PLAINTEXT://:1");
+        assertDoesNotThrow(() -> ConfigChanges.alterBroker(broker, 0, "0", List.of(change, removal)));
     }
 
     @Test
