@@ -45,6 +45,9 @@ final class AclWriter {
             if (after.equals(before)) {
                 return CompletableFuture.completedFuture(null);
             }
+            if (!before.containsAll(after)) {
+                pattern.warning().ifPresent(LOG::warn);
+            }
             return store.multi(List.of(
                             write(pattern, node, after),
                             Write.createSequential(AclChangeZNode.createPath(pattern), AclChangeZNode.encode(pattern))))

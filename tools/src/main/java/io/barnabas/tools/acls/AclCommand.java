@@ -110,6 +110,7 @@ public final class AclCommand extends AdminTool {
         for (Map.Entry<ResourcePattern, Set<AccessControlEntry>> addition : additions.entrySet()) {
             ResourcePattern pattern = addition.getKey();
             out.println("Adding ACLs for resource `" + pattern + "`: \n " + lines(addition.getValue()) + " \n");
+            pattern.warning().ifPresent(warning -> err.println("Warning: " + warning));
             acls.create(addition.getValue().stream()
                     .map(entry -> new AclBinding(pattern, entry))
                     .toList());

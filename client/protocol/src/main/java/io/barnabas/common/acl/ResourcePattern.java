@@ -1,5 +1,7 @@
 package io.barnabas.common.acl;
 
+import java.util.Optional;
+
 /**
  * The resources to which an ACL applies.
  *
@@ -14,6 +16,16 @@ public record ResourcePattern(ResourceType resourceType, String name, PatternTyp
     /** All of the resources with this name, or all of the type for {@link #WILDCARD}. */
     public static ResourcePattern literal(ResourceType type, String name) {
         return new ResourcePattern(type, name, PatternType.LITERAL);
+    }
+
+    /** Explains the likely mistake if the name ends with an asterisk that is not a wildcard. A denial would then protect nothing. */
+    public Optional<String> warning() {
+        boolean isWildcard = patternType == PatternType.LITERAL && name.equals(WILDCARD);
+        return name.endsWith(WILDCARD) && !isWildcard
+                ? Optional.of(
+                        "The * in " + this + " is an ordinary character. Only the literal name * matches all resources,"
+                                + " and a prefix needs no *.")
+                : Optional.empty();
     }
 
     /** Uses the format of Apache's commands and logs. */
