@@ -2,6 +2,7 @@ package io.barnabas.clients;
 
 import io.barnabas.common.Node;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.UrlSecrets;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -53,6 +54,9 @@ public final class BootstrapServers {
 
     /** Reads {@code [scheme://]host:port}. An IPv6 address stands in brackets. */
     public static Node parse(String server, int id) {
+        if (server.contains("@")) {
+            throw new ConfigException("Invalid url in bootstrap.servers: " + UrlSecrets.hideInAddress(server));
+        }
         int scheme = server.indexOf("://");
         String address = scheme < 0 ? server : server.substring(scheme + 3);
         int colon = address.lastIndexOf(':');

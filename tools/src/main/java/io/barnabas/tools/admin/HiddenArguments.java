@@ -1,6 +1,7 @@
 package io.barnabas.tools.admin;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.config.UrlSecrets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,7 @@ final class HiddenArguments {
 
     /** The text with {@link #HIDDEN} in the place of each secret. */
     static String in(String text) {
-        return SECRET.matcher(text).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
+        return SECRET.matcher(UrlSecrets.hide(text)).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
     }
 
     /** A usage error whose message repeats a part of the command line. */

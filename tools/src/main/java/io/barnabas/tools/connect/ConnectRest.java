@@ -2,6 +2,7 @@ package io.barnabas.tools.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ final class ConnectRest {
 
         /** The reason of an error. Where Connect prints full plugin descriptions, only their class names are kept. */
         String message() {
-            String message = body.path("message").asText("HTTP status " + status);
+            String message = UrlSecrets.hide(body.path("message").asText("HTTP status " + status));
             return PLUGIN.matcher(message).replaceAll("$1").replace(VALIDATION_HINT, "");
         }
     }

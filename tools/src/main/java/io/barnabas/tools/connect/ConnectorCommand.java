@@ -3,6 +3,7 @@ package io.barnabas.tools.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.connect.ConnectRest.Answer;
 import java.io.IOException;
@@ -189,7 +190,8 @@ public final class ConnectorCommand extends BaseCommand {
             trace = trace.isEmpty() ? task.path("trace").asText("") : trace;
         }
         String cause = trace.substring(Math.max(0, trace.lastIndexOf(CAUSE)));
-        return cause.lines()
+        return UrlSecrets.hide(cause)
+                .lines()
                 .findFirst()
                 .orElse("The reason is in the log of Connect.")
                 .replace(CAUSE, "");

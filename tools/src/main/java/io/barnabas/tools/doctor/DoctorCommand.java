@@ -116,6 +116,10 @@ public final class DoctorCommand extends Tool {
     }
 
     private static List<Server> servers(String text, String option, int usualPort) {
+        if (text.contains("@")) {
+            // Every step prints the address.
+            throw new UsageException("--" + option + " takes no login: write host:port");
+        }
         List<Server> servers = new ArrayList<>();
         for (String each : text.split(",")) {
             if (!each.isBlank()) {

@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -69,6 +70,13 @@ class DoctorCommandTest {
             // The test is over: its sockets are closed.
             return;
         }
+    }
+
+    @Test
+    void shouldNotPrintALoginInAnAddress() {
+        assertEquals(1, run("--bootstrap-server", "SASL_SSL://me:pencil@localhost:1"));
+        assertSays("takes no login");
+        assertFalse(said().contains("pencil"));
     }
 
     @Test

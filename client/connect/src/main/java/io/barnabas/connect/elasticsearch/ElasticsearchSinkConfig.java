@@ -117,16 +117,21 @@ final class ElasticsearchSinkConfig extends AbstractConfig {
         try {
             url = URI.create((text.contains("://") ? text : "http://" + text).replaceFirst("/+$", ""));
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(URL + " contains an address that is not a URL, such as http://localhost:9200.");
+            throw notAUrl();
         }
-        if (url.getUserInfo() != null) {
+        if (text.contains("@")) {
             throw new ConfigException(
                     URL + " must not contain a login. Set " + USERNAME + " and " + PASSWORD + " instead.");
         }
-        if (url.getHost() == null || !List.of("http", "https").contains(url.getScheme())) {
-            throw new ConfigException(URL, text, "It must be a URL, such as http://localhost:9200.");
+        if (url.getHost() == null || !List.of("http", "https").contains(url.getScheme()) || url.getQuery() != null) {
+            throw notAUrl();
         }
         return url;
+    }
+
+    /** Without the value, because a password can be anywhere in an invalid URL. */
+    private static ConfigException notAUrl() {
+        return new ConfigException(URL + " contains an address that is not a URL, such as http://localhost:9200.");
     }
 
     private static Map<String, String> parseIndexes(List<String> pairs) {

@@ -20,7 +20,7 @@ class ElasticsearchSinkConfigTest {
 
     @Test
     void shouldRefuseLoginInAddressWithoutShowingIt() {
-        for (String url : List.of("http://jim:secret@search", "http://jim:secret@search:x y")) {
+        for (String url : List.of("http://jim:secret@search", "http://jim:secret@search:x y", "jim:secret@a_b")) {
             ConfigException failure = assertThrows(
                     ConfigException.class, () -> new ElasticsearchSinkConfig(Map.of("connection.url", url)));
             assertFalse(failure.getMessage().contains("secret"), failure.getMessage());

@@ -4,7 +4,7 @@ import java.util.Objects;
 
 /**
  * An invalid setting. {@link #getMessage()} is Apache Kafka's text, which clients receive. {@link #explanation()} adds
- * the allowed values for the operator.
+ * the allowed values for the operator. Both hide secrets inside URLs.
  */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -20,13 +20,14 @@ public final class ConfigException extends RuntimeException {
     }
 
     private ConfigException(String message, String allowed, Throwable cause) {
-        super(Objects.requireNonNull(message, "message"), cause);
+        super(UrlSecrets.hide(Objects.requireNonNull(message, "message")), cause);
         this.allowed = allowed;
     }
 
     /** "Invalid value V for configuration K: why". The value must not be a secret. */
     public static ConfigException invalidValue(String name, Object value, String reason) {
-        return new ConfigException("Invalid value " + value + " for configuration " + name + ": " + reason);
+        String shown = UrlSecrets.hideInSetting(name, String.valueOf(value));
+        return new ConfigException("Invalid value " + shown + " for configuration " + name + ": " + reason);
     }
 
     /** Returns the same failure with the allowed values added. */

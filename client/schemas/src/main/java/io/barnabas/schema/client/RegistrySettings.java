@@ -67,21 +67,24 @@ final class RegistrySettings {
         int host = text.indexOf("://") + 3;
         String withoutLogin = at < host ? text : text.substring(0, host) + text.substring(at + 1);
         URI uri;
+        String login;
         try {
             uri = URI.create(withoutLogin);
+            login = at < host ? null : URI.create(text).getUserInfo();
         } catch (IllegalArgumentException e) {
-            throw invalid(withoutLogin);
+            throw invalid();
         }
-        if (!"http".equals(uri.getScheme()) && !"https".equals(uri.getScheme()) || uri.getHost() == null) {
-            throw invalid(withoutLogin);
+        if (!"http".equals(uri.getScheme()) && !"https".equals(uri.getScheme())
+                || uri.getHost() == null
+                || uri.getQuery() != null) {
+            throw invalid();
         }
-        String login = at < host ? null : URI.create(text).getUserInfo();
         return new Address(withoutLogin.replaceAll("/+$", ""), authorization(login));
     }
 
-    private static IllegalArgumentException invalid(String url) {
-        return new IllegalArgumentException(
-                URL + "=" + url + " is not an address: it must look like http://localhost:8081");
+    /** Without the value, because a password can be anywhere in an invalid URL. */
+    private static IllegalArgumentException invalid() {
+        return new IllegalArgumentException(URL + " is not an address: it must look like http://localhost:8081");
     }
 
     private String authorization(String loginInUrl) {

@@ -167,6 +167,8 @@ class SchemaRegistryClientTest {
                 "schema.registry.url | ''                  | The address of the schema registry is missing",
                 "schema.registry.url | localhost:8081      | is not an address",
                 "schema.registry.url | http://u:s3cret@a b | is not an address",
+                "schema.registry.url | http://u:s3cret^@a  | is not an address",
+                "schema.registry.url | http://u:s3cret,x@a | is not an address",
                 "basic.auth.credentials.source | USER_INFO | needs basic.auth.user.info",
                 "basic.auth.credentials.source | FILE      | is not one of URL, USER_INFO and SASL_INHERIT",
                 "http.read.timeout.ms          | 1s        | is not a number",

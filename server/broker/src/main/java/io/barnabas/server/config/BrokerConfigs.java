@@ -3,6 +3,7 @@ package io.barnabas.server.config;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.DynamicMode;
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.server.config.DescribedConfig.Synonym;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
@@ -219,7 +220,7 @@ public final class BrokerConfigs {
 
     private static DescribedConfig describe(String name, String value, List<Synonym> synonyms) {
         Optional<ConfigKey> key = ConfigSynonyms.definition(name);
-        boolean sensitive = ConfigSynonyms.sensitive(name);
+        boolean sensitive = ConfigSynonyms.sensitive(name) || UrlSecrets.areIn(name, value);
         return new DescribedConfig(
                 name,
                 sensitive ? null : value,
@@ -270,7 +271,7 @@ public final class BrokerConfigs {
         for (String each : names) {
             String value = settings.get(each);
             if (value != null) {
-                found.add(new Synonym(each, sensitive ? null : value, source));
+                found.add(new Synonym(each, sensitive || UrlSecrets.areIn(each, value) ? null : value, source));
             }
         }
     }

@@ -5,6 +5,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.Password;
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
@@ -271,7 +272,8 @@ public final class KafkaConfig {
                     ? Optional.empty()
                     : BrokerConfigDef.DEF.key(name).or(() -> BarnabasConfigs.DEF.key(name));
             if (key.isPresent() && !Objects.equals(value(name), key.get().defaultValue())) {
-                lines.add(name + " = " + key.get().type().format(value(name)));
+                lines.add(name + " = "
+                        + UrlSecrets.hideInSetting(name, key.get().type().format(value(name))));
             }
         }
         return lines;

@@ -1,5 +1,6 @@
 package io.barnabas.server.request;
 
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.common.message.json.MessageJson;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.config.BrokerSecrets;
@@ -62,7 +63,8 @@ public final class LoggableMessage {
     }
 
     private static boolean mayBeSecret(Map<String, Object> setting) {
-        return BrokerSecrets.mayBeSecret((String) setting.get("name"));
+        String name = (String) setting.get("name");
+        return BrokerSecrets.mayBeSecret(name) || UrlSecrets.areIn(name, (String) setting.get("value"));
     }
 
     @SuppressWarnings("unchecked")

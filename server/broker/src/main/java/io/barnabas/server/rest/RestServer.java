@@ -25,7 +25,12 @@ public record RestServer(URI url, Password credentials) {
             throw invalid(setting);
         }
         boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
-        if (!isHttp || url.getHost() == null) {
+        // Messages show the rest of the URL. An unencoded / ? or # would move a part of the password there.
+        if (!isHttp
+                || url.getHost() == null
+                || url.getRawPath().contains("@")
+                || url.getQuery() != null
+                || url.getFragment() != null) {
             throw invalid(setting);
         }
         if (url.getUserInfo() == null) {

@@ -20,6 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaConfigTest {
     @Test
+    void shouldShowNoPasswordOfAUrl() {
+        KafkaConfig config = config("barnabas.connect.url=http://me:hush@connect:8083;"
+                + "sasl.oauthbearer.jwks.endpoint.url=https://provider/keys?token=hush");
+
+        assertTrue(config.describeNonDefaults().contains("barnabas.connect.url = http://[hidden]@connect:8083"));
+        assertFalse(config.describeNonDefaults().toString().contains("hush"));
+        assertFalse(BrokerConfigs.of(config).describeBroker().toString().contains("hush"));
+    }
+
+    @Test
     void shouldReadOurOwnKeys() {
         assertEquals(
                 new FailureDetectionConfig(true, 3, 50, "PLAINTEXT"), config("").failureDetection());

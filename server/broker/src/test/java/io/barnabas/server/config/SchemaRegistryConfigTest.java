@@ -21,6 +21,15 @@ class SchemaRegistryConfigTest {
     private static final String VALIDATION = "confluent.value.schema.validation";
 
     @Test
+    void shouldRefuseAUrlWhosePasswordWouldBeShownAsItsPath() {
+        assertEquals(
+                1,
+                config("confluent.schema.registry.url=http://alice:12/secret@localhost")
+                        .refusals()
+                        .size());
+    }
+
+    @Test
     void shouldReadAListOfServersWithTheirCredentials() {
         // Given
         KafkaConfig config = config(URL + "/,https://alice:secret@registry:8082/path;"

@@ -1,5 +1,6 @@
 package io.barnabas.console.integration;
 
+import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
@@ -85,7 +86,7 @@ public final class ConnectorsPage implements Page {
     private static void addFailure(String part, Map<String, Object> status, List<String> failures) {
         String trace = Answers.text(status, "trace");
         if (!trace.isEmpty()) {
-            failures.add(part + trace.lines().findFirst().orElse(""));
+            failures.add(part + UrlSecrets.hide(trace.lines().findFirst().orElse("")));
         }
     }
 }

@@ -68,11 +68,11 @@ class IntegrationPagesTest {
                 "/connectors?expand=status",
                 """
                 {"copy": {"status": {"type": "sink", "connector": {"state": "RUNNING"},
-                  "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "No table\\n at x"}]}}}""");
+                  "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "No table in db://u:pw@h\\n at x"}]}}}""");
 
         String page = show(new ConnectorsPage(this::answer, 1, templates));
 
-        assertTrue(page.contains("copy Task 1: No table sink RUNNING 1 of 2"), page);
+        assertTrue(page.contains("copy Task 1: No table in db://[hidden]@h sink RUNNING 1 of 2"), page);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.barnabas.common.security.oauthbearer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.config.UrlSecrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -29,6 +30,7 @@ final class TokenEndpoint implements TokenSource {
     private static final int MAX_DOUBLINGS = 10;
 
     private final URL url;
+    private final String shownUrl;
     private final String authorization;
     private final String body;
     private final SSLSocketFactory sockets;
@@ -41,6 +43,7 @@ final class TokenEndpoint implements TokenSource {
      */
     TokenEndpoint(URL url, String authorization, String body, SSLSocketFactory sockets, Limits limits) {
         this.url = url;
+        this.shownUrl = UrlSecrets.hide(url.toString());
         this.authorization = authorization;
         this.body = body;
         this.sockets = sockets;
@@ -103,7 +106,7 @@ final class TokenEndpoint implements TokenSource {
             connection.getOutputStream().write(body.getBytes(UTF_8));
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-                String message = url + " answers with the HTTP status " + status;
+                String message = shownUrl + " answers with the HTTP status " + status;
                 throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR
                         ? new IOException(message)
                         : new RefusedException(message);
@@ -122,8 +125,8 @@ final class TokenEndpoint implements TokenSource {
                 return token.trim();
             }
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(url + " answers, but not in JSON");
+            throw new RefusedException(shownUrl + " answers, but not in JSON");
         }
-        throw new RefusedException(url + " answers without an access_token");
+        throw new RefusedException(shownUrl + " answers without an access_token");
     }
 }

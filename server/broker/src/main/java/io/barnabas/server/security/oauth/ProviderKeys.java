@@ -1,6 +1,7 @@
 package io.barnabas.server.security.oauth;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.config.UrlSecrets;
 import java.io.IOException;
 import java.security.Key;
 import java.util.List;
@@ -88,7 +89,9 @@ final class ProviderKeys implements VerificationKeyResolver {
             failed = false;
         } catch (IOException | JoseException | RuntimeException e) {
             failed = true;
-            LOG.warn("Could not fetch the keys of the identity provider. Known keys stay in use: {}", e.toString());
+            LOG.warn(
+                    "Could not fetch the keys of the identity provider. Known keys stay in use: {}",
+                    UrlSecrets.hide(e.toString()));
         } finally {
             endedNs = time.nanoseconds();
         }
