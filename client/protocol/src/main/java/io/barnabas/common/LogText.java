@@ -1,17 +1,47 @@
 package io.barnabas.common;
 
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /** Prepares text from clients for the log. */
 public final class LogText {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+    private static final Pattern CONTROL_IN_LINE = Pattern.compile("(?!\r?\n|\t)" + CONTROL.pattern());
+    private static final Pattern UNINDENTED_LINE = Pattern.compile("\n(?!\t)");
 
     private LogText() {}
 
-    /** Replaces line breaks and other control characters with their codes, so that a client cannot forge a log line. */
+    /**
+     * Makes sure that no text of a client looks like a new entry in this process's log, whichever class logs it. Later lines of a message or of
+     * an exception's message are indented. A server calls it at its start. It works with every {@code log4j.properties}.
+     */
+    public static void protectLog() {
+        try {
+            IndentingLayout.install();
+        } catch (LinkageError e) {
+            LoggerFactory.getLogger(LogText.class)
+                    .warn(
+                            "The logging backend is not reload4j. Configure it to escape line breaks, or clients can forge log lines");
+        }
+    }
+
+    /** Replaces line breaks and other control characters with their codes, for a log with exactly one line per event. */
     public static String escape(String text) {
-        return CONTROL.matcher(String.valueOf(text))
-                .replaceAll(
-                        found -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
+        return CONTROL.matcher(String.valueOf(text)).replaceAll(LogText::code);
+    }
+
+    /** Starts every line but the first with a tab, and replaces other control characters with their codes. */
+    static String indent(String text) {
+        if (!CONTROL.matcher(text).find()) {
+            return text;
+        }
+        return UNINDENTED_LINE
+                .matcher(CONTROL_IN_LINE.matcher(text).replaceAll(LogText::code))
+                .replaceAll("\n\t");
+    }
+
+    private static String code(MatchResult found) {
+        return String.format("\\\\u%04x", (int) found.group().charAt(0));
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.LogText;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.zookeeper.common.X509Util;
@@ -29,6 +30,7 @@ public final class QuorumPeerMain {
         if (args.length != 1) {
             exit("USAGE: zookeeper-server-start.sh [-daemon] zookeeper.properties", EXIT_MISTAKE);
         }
+        LogText.protectLog();
         Path file = Path.of(args[0]).toAbsolutePath().normalize();
         try {
             ServerPropertiesCheck.check(file);

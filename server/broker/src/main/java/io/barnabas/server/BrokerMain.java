@@ -2,6 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
+import io.barnabas.common.LogText;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
@@ -27,6 +28,7 @@ public final class BrokerMain {
             System.exit(commandLine.message().get().exitCode());
         }
         Failures.haltOnFatalErrors();
+        LogText.protectLog();
         KafkaConfig config = readConfig(commandLine);
         KafkaServer server = new KafkaServer(config);
         // The hook also runs when startup exits below; shutdown of a server that is half there is part of its contract.

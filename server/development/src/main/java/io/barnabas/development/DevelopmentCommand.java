@@ -3,6 +3,7 @@ package io.barnabas.development;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
 import io.barnabas.common.Failures;
+import io.barnabas.common.LogText;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.server.StartupException;
@@ -39,6 +40,7 @@ public final class DevelopmentCommand extends BaseCommand {
     /** Runs until a signal ends the process; exits 1 if it cannot start. */
     public static void main(String[] args) {
         Failures.haltOnFatalErrors();
+        LogText.protectLog();
         try {
             int exitCode = new DevelopmentCommand(System.out, System.err).run(args);
             if (exitCode != SUCCESS) {

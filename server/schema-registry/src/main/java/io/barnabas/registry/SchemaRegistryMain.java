@@ -1,6 +1,7 @@
 package io.barnabas.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.LogText;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
@@ -31,6 +32,7 @@ public final class SchemaRegistryMain {
             System.exit(1);
         }
         loadLibrariesInBackground();
+        LogText.protectLog();
         try {
             SchemaRegistry registry = new SchemaRegistry(new RegistryConfig(read(Path.of(args[0]))));
             Runtime.getRuntime().addShutdownHook(new Thread(registry::close, "registry-shutdown"));

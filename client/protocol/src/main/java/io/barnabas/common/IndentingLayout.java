@@ -1,0 +1,98 @@
+package io.barnabas.common;
+
+import java.util.Collections;
+import java.util.Enumeration;
+import org.apache.log4j.Appender;
+import org.apache.log4j.DefaultThrowableRenderer;
+import org.apache.log4j.Layout;
+import org.apache.log4j.LogManager;
+import org.apache.log4j.spi.AppenderAttachable;
+import org.apache.log4j.spi.LoggingEvent;
+import org.apache.log4j.spi.ThrowableRendererSupport;
+
+/** Passes each message through {@link LogText#indent} before the operator's layout formats it. */
+final class IndentingLayout extends Layout {
+    private final Layout layout;
+
+    private IndentingLayout(Layout layout) {
+        this.layout = layout;
+    }
+
+    /** Changes the appenders of the present configuration, and the rendering of stack traces. */
+    static void install() {
+        wrap(LogManager.getRootLogger());
+        Enumeration<?> loggers = LogManager.getCurrentLoggers();
+        Collections.list(loggers).forEach(logger -> wrap((AppenderAttachable) logger));
+        if (LogManager.getLoggerRepository() instanceof ThrowableRendererSupport repository) {
+            repository.setThrowableRenderer(IndentingLayout::stackTrace);
+        }
+    }
+
+    /** The usual stack trace, with the later lines of each exception's message indented. */
+    private static String[] stackTrace(Throwable thrown) {
+        String[] lines = DefaultThrowableRenderer.render(thrown);
+        for (int i = 0; i < lines.length; i++) {
+            boolean isUsual = i == 0 || lines[i].startsWith("\t") || lines[i].startsWith("Caused by: ");
+            lines[i] = (isUsual ? "" : "\t") + LogText.indent(lines[i]);
+        }
+        return lines;
+    }
+
+    private static void wrap(AppenderAttachable parent) {
+        Enumeration<?> appenders = parent.getAllAppenders();
+        while (appenders != null && appenders.hasMoreElements()) {
+            Appender appender = (Appender) appenders.nextElement();
+            if (appender instanceof AppenderAttachable nested) {
+                wrap(nested);
+            }
+            if (appender.getLayout() != null && !(appender.getLayout() instanceof IndentingLayout)) {
+                appender.setLayout(new IndentingLayout(appender.getLayout()));
+            }
+        }
+    }
+
+    @Override
+    public String format(LoggingEvent event) {
+        String message = event.getRenderedMessage();
+        String indented = message == null ? null : LogText.indent(message);
+        if (indented == null || indented.equals(message)) {
+            return layout.format(event);
+        }
+        return layout.format(new LoggingEvent(
+                event.getFQNOfLoggerClass(),
+                event.getLogger(),
+                event.getTimeStamp(),
+                event.getLevel(),
+                indented,
+                event.getThreadName(),
+                event.getThrowableInformation(),
+                event.getNDC(),
+                event.getLocationInformation(),
+                event.getProperties()));
+    }
+
+    @Override
+    public boolean ignoresThrowable() {
+        return layout.ignoresThrowable();
+    }
+
+    @Override
+    public String getContentType() {
+        return layout.getContentType();
+    }
+
+    @Override
+    public String getHeader() {
+        return layout.getHeader();
+    }
+
+    @Override
+    public String getFooter() {
+        return layout.getFooter();
+    }
+
+    @Override
+    public void activateOptions() {
+        layout.activateOptions();
+    }
+}
