@@ -1,18 +1,30 @@
 package io.barnabas.http;
 
 import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * The open connections, uploads and long responses of a server, within its {@link HttpLimits}. Silent clients cannot lock
- * others out, because theirs are the first to be closed. Used on the server's event loop.
+ * The open connections, uploads and long responses of a server, within its {@link HttpLimits}. A flood of connections cannot lock
+ * other clients out: the address with the most connections loses one first, and a client that waits for its response stays. Used
+ * on the server's event loop.
  */
 final class Connections {
     private final HttpLimits limits;
+    /** The connection that was used least recently is in front. */
     private final Set<Channel> open = new LinkedHashSet<>();
+    /** The connections whose response is being made. */
+    private final Set<Channel> waiting = new HashSet<>();
     /** Bytes of content that have arrived, the upload that began first in front. */
     private final Map<Channel, Long> uploads = new LinkedHashMap<>();
 
@@ -24,13 +36,41 @@ final class Connections {
     }
 
     void onOpen(Channel channel) {
+        if (open.size() >= limits.connections()) {
+            List<Channel> idle =
+                    open.stream().filter(each -> !waiting.contains(each)).toList();
+            closeOne(idle.isEmpty() ? open : idle);
+        }
         open.add(channel);
-        if (open.size() > limits.connections()) {
-            open.iterator().next().close();
+    }
+
+    /** Closes the first connection of the address that has the most of these. */
+    private void closeOne(Collection<Channel> channels) {
+        Map<InetAddress, List<Channel>> byAddress = new LinkedHashMap<>();
+        for (Channel channel : channels) {
+            InetAddress address = channel.remoteAddress() instanceof InetSocketAddress peer ? peer.getAddress() : null;
+            byAddress.computeIfAbsent(address, key -> new ArrayList<>()).add(channel);
+        }
+        Channel first = Collections.max(byAddress.values(), Comparator.comparingInt(List::size))
+                .get(0);
+        // Netty reports the close later, possibly after more connections were accepted.
+        onClosed(first);
+        first.close();
+    }
+
+    /** A request is complete. The client waits until {@link #onAnswered}. */
+    void onRequest(Channel channel) {
+        if (open.contains(channel)) {
+            waiting.add(channel);
         }
     }
 
-    /** The connection has a request, or takes a response. */
+    /** The end of the response is made. A client that does not read it gains nothing by that. */
+    void onAnswered(Channel channel) {
+        waiting.remove(channel);
+    }
+
+    /** The connection takes a part of a response. */
     void onUse(Channel channel) {
         if (open.remove(channel)) {
             open.add(channel);
@@ -39,6 +79,7 @@ final class Connections {
 
     void onClosed(Channel channel) {
         open.remove(channel);
+        waiting.remove(channel);
         onUploaded(channel);
     }
 
@@ -47,7 +88,7 @@ final class Connections {
         uploads.merge(channel, (long) bytes, Long::sum);
         uploadedBytes += bytes;
         if (uploadedBytes > limits.uploadBytes()) {
-            uploads.keySet().iterator().next().close();
+            closeOne(uploads.keySet());
         }
     }
 

@@ -74,7 +74,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             return;
         }
         responding = true;
-        connections.onUse(context.channel());
+        connections.onRequest(context.channel());
         closeAfter(RESPONSE_MS, context);
         if (message.decoderResult().cause() instanceof TooLongHttpContentException tooLong) {
             new ResponseWriter(

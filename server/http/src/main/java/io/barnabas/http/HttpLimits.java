@@ -3,10 +3,10 @@ package io.barnabas.http;
 /**
  * The limits on the resources that the clients of a server can use.
  *
- * @param connections beyond them, the connection that was used least recently is closed
+ * @param connections beyond them, the address with the most idle connections loses its oldest one
  * @param contentBytes the largest content of a request
- * @param uploadBytes the content of all requests that have not arrived completely. Beyond it, the upload that began first
- *     is given up, so that slow clients cannot fill the memory.
+ * @param uploadBytes the content of all requests that have not arrived completely. Beyond it, the address with the most
+ *     uploads loses its oldest one, so that slow clients cannot fill the memory.
  * @param longResponses responses of several chunks at the same time
  */
 public record HttpLimits(int connections, int contentBytes, long uploadBytes, int longResponses) {

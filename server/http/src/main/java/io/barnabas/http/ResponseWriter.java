@@ -108,6 +108,7 @@ final class ResponseWriter {
         if (complete) {
             HttpUtil.setContentLength(message, length);
         }
+        connections.onAnswered(context.channel());
         context.writeAndFlush(message).addListener(sent -> onResponded.accept(keepAlive && sent.isSuccess()));
     }
 
@@ -119,6 +120,7 @@ final class ResponseWriter {
         context.write(new DefaultHttpContent(first));
         context.writeAndFlush(new HttpChunkedInput(rest)).addListener(sent -> {
             connections.endLongResponse();
+            connections.onAnswered(context.channel());
             onResponded.accept(keepAlive && sent.isSuccess());
         });
     }

@@ -2,15 +2,22 @@ package io.barnabas.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +34,8 @@ class HttpServerTest {
     private static final String PART = "0123456789abcdef".repeat(1024);
 
     private final List<Socket> clients = new ArrayList<>();
-    private final HttpServer server = new HttpServer(HttpServerTest::answer, null, LIMITS);
+    private final CompletableFuture<Consumer<Response>> lateReply = new CompletableFuture<>();
+    private final HttpServer server = new HttpServer(this::answer, null, LIMITS);
     private int port;
 
     @BeforeEach
@@ -43,13 +51,15 @@ class HttpServerTest {
         server.close();
     }
 
-    private static void answer(Request request, Consumer<Response> reply) {
+    private void answer(Request request, Consumer<Response> reply) {
         if (request.path().equals("/long")) {
             int[] left = {LONG_RESPONSE_PARTS};
             reply.accept(new Response(200, "text/plain", Map.of(), out -> {
                 out.write(PART.getBytes(ISO_8859_1));
                 return --left[0] > 0;
             }));
+        } else if (request.path().equals("/late")) {
+            lateReply.complete(reply);
         } else if (request.path().equals("/echo")) {
             reply.accept(Response.text(200, new String(request.content(), ISO_8859_1)));
         } else {
@@ -162,6 +172,52 @@ class HttpServerTest {
     }
 
     @Test
+    void shouldKeepAClientThatWaitsForItsResponse() throws Exception {
+        // Given
+        Socket waiting = connect();
+        send(waiting, "GET /late HTTP/1.0\r\n\r\n");
+        Consumer<Response> reply = lateReply.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+
+        // When
+        for (int i = 0; i < LIMITS.connections() + 10; i++) {
+            connect();
+        }
+        assertEquals(-1, clients.get(1).getInputStream().read(), "the oldest idle connection is closed");
+        reply.accept(Response.text(200, "late"));
+
+        // Then
+        assertTrue(new String(waiting.getInputStream().readAllBytes(), ISO_8859_1).endsWith("late\n"));
+    }
+
+    @Test
+    void shouldCloseConnectionsOfTheAddressThatHasTheMost() {
+        // Given
+        Connections connections = new Connections(LIMITS);
+        Channel user = channelFrom("10.0.0.1");
+        Channel firstOfFlood = channelFrom("10.0.0.2");
+        connections.onOpen(user);
+        connections.onOpen(firstOfFlood);
+
+        // When
+        for (int i = 0; i < 2 * LIMITS.connections(); i++) {
+            connections.onOpen(channelFrom("10.0.0.2"));
+        }
+
+        // Then
+        assertTrue(user.isOpen());
+        assertFalse(firstOfFlood.isOpen());
+    }
+
+    private static Channel channelFrom(String address) {
+        return new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(address, 1);
+            }
+        };
+    }
+
+    @Test
     void shouldServeShortResponsesWhileClientsDoNotReadLongOnes() throws IOException {
         // Given
         for (int i = 0; i < LIMITS.longResponses(); i++) {
@@ -181,7 +237,7 @@ class HttpServerTest {
 
     @Test
     void shouldNameTheAddressThatIsTaken() {
-        HttpServer other = new HttpServer(HttpServerTest::answer, null, LIMITS);
+        HttpServer other = new HttpServer(this::answer, null, LIMITS);
         try {
             IOException failure = assertThrows(IOException.class, () -> other.bind(HOST, port));
             assertTrue(failure.getMessage().contains("port " + port + " of " + HOST), failure.getMessage());
