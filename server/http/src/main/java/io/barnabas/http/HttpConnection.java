@@ -111,6 +111,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         QueryStringDecoder uri = new QueryStringDecoder(message.uri());
         SslHandler tls = context.pipeline().get(SslHandler.class);
         boolean isForm = isForm(message);
+        InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
         return new Request(
                 message.method().name(),
                 message.uri(),
@@ -119,7 +120,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                         ? new QueryStringDecoder(message.content().toString(UTF_8), UTF_8, false).parameters()
                         : uri.parameters(),
                 message.headers()::get,
-                ((InetSocketAddress) context.channel().remoteAddress()).getAddress(),
+                client.getAddress(),
+                client.getPort(),
                 tls == null ? null : tls.engine().getSession(),
                 isForm ? new byte[0] : ByteBufUtil.getBytes(message.content()));
     }

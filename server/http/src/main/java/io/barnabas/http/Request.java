@@ -14,6 +14,7 @@ import javax.net.ssl.SSLSession;
  * @param parameters of the query, or of the form that a POST sends, decoded
  * @param headers returns the first value of a header by its name, or null
  * @param clientAddress the other end of the connection
+ * @param clientPort tells the connections of one address apart
  * @param tls the encrypted connection; null if it is not encrypted
  * @param content empty if there is none, or if it is a form
  */
@@ -24,6 +25,7 @@ public record Request(
         Map<String, List<String>> parameters,
         UnaryOperator<String> headers,
         InetAddress clientAddress,
+        int clientPort,
         SSLSession tls,
         byte[] content) {
     private static final byte[] NO_CONTENT = {};
@@ -36,7 +38,7 @@ public record Request(
             UnaryOperator<String> headers,
             InetAddress clientAddress,
             SSLSession tls) {
-        this(method, path, path, parameters, headers, clientAddress, tls, NO_CONTENT);
+        this(method, path, path, parameters, headers, clientAddress, 0, tls, NO_CONTENT);
     }
 
     /** The value of a header, or null. */

@@ -7,45 +7,54 @@ import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.sasl.PlainClient;
 import io.barnabas.common.security.scram.ScramClient;
 import io.barnabas.common.security.scram.ScramMechanism;
+import io.barnabas.console.access.LoginQueue.Client;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
-import java.net.InetAddress;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks names and passwords from HTTP Basic against the users of a Kafka listener, by PLAIN and SCRAM.
  *
  * <p>The check of a SCRAM password takes milliseconds, and anybody can ask for it. So all checks share one thread, which pauses
- * after a wrong password. One address can only have a few of them waiting, so that it does not lock out others.
+ * after a wrong password. Every request is checked, so a removed password ends at once. {@link LoginQueue} decides the order.
  */
 public final class PasswordLogins implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PasswordLogins.class);
     private static final String SCHEME = "Basic ";
     private static final String PLAIN = "PLAIN";
-    private static final int MAX_WAITING = 100;
-    private static final int MAX_WAITING_PER_ADDRESS = 4;
     private static final long IDLE_THREAD_S = 30;
 
     private final ListenerSecurity security;
     private final PeerLogger log;
     private final Time time;
-    private final Map<InetAddress, Integer> waiting = new ConcurrentHashMap<>();
+    private final LoginQueue<Login> waiting = new LoginQueue<>();
+    /** One task checks all logins that wait, so a second waiting task is not needed. */
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1, 1, IDLE_THREAD_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), PasswordLogins::newThread);
+            1,
+            1,
+            IDLE_THREAD_S,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            PasswordLogins::newThread,
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    private record Login(
+            Client client, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
 
     /** @param security of a listener with SASL */
     public PasswordLogins(ListenerSecurity security, PeerLogger log, Time time) {
@@ -80,36 +89,52 @@ public final class PasswordLogins implements AutoCloseable {
             refused.accept(loginRequired("Log in with the name and password of a Kafka user."));
             return;
         }
-        InetAddress address = request.clientAddress();
+        String credentials = decode(header.substring(SCHEME.length()).trim());
+        int colon = credentials.indexOf(':');
+        Client client =
+                new Client(request.clientAddress(), request.clientPort(), credentials.substring(0, Math.max(0, colon)));
+        Login dropped = waiting.add(client, new Login(client, credentials.substring(colon + 1), accepted, refused));
+        if (dropped != null) {
+            dropped.refused()
+                    .accept(Response.text(
+                            503,
+                            "Too many logins wait for their check. Try again in a second.",
+                            Map.of("Retry-After", "1")));
+        }
+        thread.execute(this::checkWaiting);
+    }
+
+    /** Returns an empty text if it is not Base64. */
+    private static String decode(String base64) {
         try {
-            if (waiting.merge(address, 1, Integer::sum) > MAX_WAITING_PER_ADDRESS) {
-                throw new RejectedExecutionException();
-            }
-            thread.execute(() -> {
-                waiting.computeIfPresent(address, PasswordLogins::oneLess);
-                checkNow(header.substring(SCHEME.length()).trim(), address, accepted, refused);
-            });
-        } catch (RejectedExecutionException e) {
-            waiting.computeIfPresent(address, PasswordLogins::oneLess);
-            refused.accept(Response.text(
-                    503, "Too many logins wait for their check. Try again in a second.", Map.of("Retry-After", "1")));
+            return new String(Base64.getDecoder().decode(base64), UTF_8);
+        } catch (IllegalArgumentException e) {
+            return "";
         }
     }
 
-    private static Integer oneLess(InetAddress address, Integer count) {
-        return count == 1 ? null : count - 1;
+    private void checkWaiting() {
+        for (Login login = waiting.poll(); login != null && !thread.isShutdown(); login = waiting.poll()) {
+            try {
+                checkNow(login);
+            } catch (RuntimeException e) {
+                LOG.error("The HTTP request of {} failed", login.client().address(), e);
+                login.refused().accept(Response.text(500, "The request failed. The broker's log says why."));
+            }
+        }
     }
 
-    private void checkNow(
-            String credentials, InetAddress address, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {
-        KafkaPrincipal principal = principalOf(credentials);
+    private void checkNow(Login login) {
+        KafkaPrincipal principal = principalOf(login.client().user(), login.password());
         if (principal != null) {
-            accepted.accept(principal);
+            waiting.onLoggedIn(login.client());
+            login.accepted().accept(principal);
             return;
         }
-        log.failedLogin(address.toString(), "HTTP", "Authentication failed: Invalid username or password");
+        log.failedLogin(
+                login.client().address().toString(), "HTTP", "Authentication failed: Invalid username or password");
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(security.limits().failureDelayMs()));
-        refused.accept(loginRequired("The name or the password is wrong."));
+        login.refused().accept(loginRequired("The name or the password is wrong."));
     }
 
     private static Response loginRequired(String text) {
@@ -117,19 +142,10 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     /** Returns null if the name or the password is wrong. */
-    private KafkaPrincipal principalOf(String credentials) {
-        String text;
-        try {
-            text = new String(Base64.getDecoder().decode(credentials), UTF_8);
-        } catch (IllegalArgumentException e) {
+    private KafkaPrincipal principalOf(String user, String password) {
+        if (user.isEmpty()) {
             return null;
         }
-        int colon = text.indexOf(':');
-        if (colon <= 0) {
-            return null;
-        }
-        String user = text.substring(0, colon);
-        String password = text.substring(colon + 1);
         for (String mechanism : mechanisms()) {
             KafkaPrincipal principal = login(
                     mechanism.equals(PLAIN)

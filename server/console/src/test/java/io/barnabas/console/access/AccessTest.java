@@ -2,6 +2,7 @@ package io.barnabas.console.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
@@ -21,10 +22,12 @@ import io.barnabas.server.security.listener.ListenerSecurity;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -115,7 +118,7 @@ class AccessTest {
 
         // When
         List<Integer> refusals = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 2 * LoginQueue.MAX_WAITING; i++) {
             logins.check(first, principal -> {}, response -> refusals.add(response.status()));
         }
         CompletableFuture<Integer> other = new CompletableFuture<>();
@@ -128,6 +131,40 @@ class AccessTest {
         // Then
         assertTrue(!refusals.isEmpty() && refusals.stream().allMatch(status -> status == 503), refusals.toString());
         assertEquals(ALLOWED, other.get(20, TimeUnit.SECONDS));
+    }
+
+    /** The client's first login is from port 1. The wrong passwords come from its address. */
+    @ParameterizedTest
+    @CsvSource({"x:wrong, 2", "alice:wrong, 1"})
+    void shouldServeAKnownClientBeforeWrongPasswordsFromItsAddress(String guess, int port) throws Exception {
+        // Given
+        PasswordLogins logins = logins(security.listener("SASL_PLAINTEXT"));
+        CountDownLatch end = new CountDownLatch(1);
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        logins.check(behindProxy(1, "alice:right"), principal -> block(begun, end), response -> {});
+        begun.get(20, TimeUnit.SECONDS);
+        List<Integer> refusals = new CopyOnWriteArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            logins.check(behindProxy(100 + i, guess), principal -> {}, response -> refusals.add(response.status()));
+        }
+
+        // When
+        CompletableFuture<Integer> guessesBefore = new CompletableFuture<>();
+        logins.check(
+                behindProxy(port, "alice:right"),
+                principal -> guessesBefore.complete(Collections.frequency(refusals, 401)),
+                response -> guessesBefore.complete(-1));
+        boolean hasSkippedTheQueue = guessesBefore.isDone();
+        end.countDown();
+
+        // Then
+        assertEquals(1, guessesBefore.get(20, TimeUnit.SECONDS));
+        assertFalse(hasSkippedTheQueue, "an immediate answer would tell an attacker that the password is right");
+    }
+
+    private static Request behindProxy(int port, String credentials) {
+        String header = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
+        return new Request("GET", "/", "/", Map.of(), name -> header, InetAddress.getLoopbackAddress(), port, null, new byte[0]);
     }
 
     private static void block(CompletableFuture<Void> begun, CountDownLatch end) {

@@ -88,6 +88,7 @@ class RestDialogueTest {
                         decoder.parameters(),
                         name -> null,
                         InetAddress.getLoopbackAddress(),
+                        0,
                         null,
                         content.getBytes(UTF_8)),
                 response::complete);
