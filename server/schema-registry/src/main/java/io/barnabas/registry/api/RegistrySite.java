@@ -59,9 +59,16 @@ final class RegistrySite implements Site, AutoCloseable {
 
     @Override
     public void handle(Request request, Consumer<Response> reply) {
+        // Clients without a login must not take the places of others in the queues.
+        Response unadmitted = unlessAdmitted(request);
+        if (unadmitted != null) {
+            reply.accept(unadmitted);
+            return;
+        }
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         try {
-            (isRead ? readers : changers).execute(() -> reply.accept(respondSafely(request)));
+            (isRead ? readers : changers)
+                    .execute(() -> reply.accept(respond(request).withHeaders(webPages.headers(request))));
         } catch (RejectedExecutionException e) {
             reply.accept(refusal(503, "Too many requests wait. Try again in a second.")
                     .withHeaders(Map.of("Retry-After", "1")));
@@ -77,7 +84,8 @@ final class RegistrySite implements Site, AutoCloseable {
         return new Response(answer.status(), type, Map.of(), answer.body());
     }
 
-    private Response respondSafely(Request request) {
+    /** The response to a request that gets no thread, or null. Does not block. */
+    private Response unlessAdmitted(Request request) {
         String refusal = webPages.refusal(request);
         if (refusal != null) {
             return refusal(403, refusal);
@@ -89,7 +97,7 @@ final class RegistrySite implements Site, AutoCloseable {
             return refusal(401, "Unauthorized")
                     .withHeaders(Map.of("WWW-Authenticate", "Basic realm=\"Schema Registry\", charset=\"UTF-8\""));
         }
-        return respond(request).withHeaders(webPages.headers(request));
+        return null;
     }
 
     private Response respond(Request request) {

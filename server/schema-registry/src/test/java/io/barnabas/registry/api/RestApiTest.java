@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.security.jaas.JaasConfig;
+import io.barnabas.http.Request;
+import io.barnabas.registry.access.Users;
+import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,5 +70,22 @@ class RestApiTest {
                 "schema.registry.ssl.truststore.location", keyStore(),
                 "schema.registry.ssl.truststore.password", STORE_PASSWORD));
         return assertThrows(SchemaRegistryException.class, () -> client.byId(1)).errorCode();
+    }
+
+    @Test
+    void shouldRefuseStrangersWithoutAPlaceInTheQueue() {
+        // Given a site whose queues take nothing, as if they were full
+        RegistrySite site =
+                new RegistrySite(new Router(), new WebPages("", "", null), Users.ofRealm("Registry", List.of("admin")));
+        site.close();
+        List<Integer> statuses = new ArrayList<>();
+
+        // When
+        site.handle(
+                new Request("GET", "/subjects", Map.of(), name -> null, InetAddress.getLoopbackAddress(), null),
+                response -> statuses.add(response.status()));
+
+        // Then
+        assertEquals(List.of(401), statuses);
     }
 }
