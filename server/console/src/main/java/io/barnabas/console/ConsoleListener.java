@@ -2,6 +2,7 @@ package io.barnabas.console;
 
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.console.access.Access;
+import io.barnabas.console.access.ListenerChoice;
 import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
@@ -56,13 +57,15 @@ public final class ConsoleListener implements HttpListener {
     @Override
     public void start(BrokerView broker) throws IOException {
         HttpListenerConfig config = HttpListenerConfig.of(broker.config());
-        ListenerSecurity security = broker.security().listener(config.securedLike());
+        ListenerChoice listener =
+                new ListenerChoice(config, broker.config().listeners(), broker.security()::allListeners);
+        ListenerSecurity security = listener.security();
         SecurityProtocol protocol = security.protocol();
         PasswordLogins logins = protocol.usesSasl()
                 ? closeLater(
                         new PasswordLogins(security, new PeerLogger(broker.brokerId(), broker.time()), broker.time()))
                 : null;
-        Access access = new Access(security, broker.broker().handlers().authorizer(), logins);
+        Access access = new Access(listener, broker.broker().handlers().authorizer(), logins);
         BrokerClient brokers = closeLater(new BrokerClient(broker.broker()));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
@@ -74,19 +77,22 @@ public final class ConsoleListener implements HttpListener {
         String host = config.host().isEmpty() ? "localhost" : config.host();
         String address = (protocol.usesTls() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
                 + ":" + port;
+        String problem = listener.problem();
+        if (problem != null) {
+            LOG.warn("{}. Health checks are at {}/health and /ready", problem, address);
+            return;
+        }
         LOG.info("The console is at {}", address);
         LOG.info("Metrics for Prometheus are at {}/metrics, health checks at /health and /ready", address);
         if (logins != null && !logins.arePossible()) {
             LOG.warn(
                     "Nobody can read /metrics, because listener {} has neither PLAIN nor SCRAM. Name another Kafka"
                             + " listener in {}: LISTENER://host:port",
-                    config.securedLike(),
+                    listener.name(),
                     BarnabasConfigs.HTTP_LISTENER);
         }
-        if (protocol.usesSasl() && !protocol.usesTls() && !isLocal(config.host())) {
-            LOG.warn(
-                    "Passwords reach the HTTP listener unencrypted, because listener {} has no TLS",
-                    config.securedLike());
+        if (protocol.usesSasl() && !protocol.usesTls() && !ListenerChoice.isLocal(config.host())) {
+            LOG.warn("Passwords reach the HTTP listener unencrypted, because listener {} has no TLS", listener.name());
         }
     }
 
@@ -134,10 +140,6 @@ public final class ConsoleListener implements HttpListener {
     private <T extends AutoCloseable> T closeLater(T part) {
         parts.add(0, part);
         return part;
-    }
-
-    private static boolean isLocal(String host) throws IOException {
-        return !host.isEmpty() && InetAddress.getByName(host).isLoopbackAddress();
     }
 
     /** The names by which this broker is configured and advertised. */

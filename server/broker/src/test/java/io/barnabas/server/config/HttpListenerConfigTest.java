@@ -27,9 +27,9 @@ class HttpListenerConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "127.0.0.1:8090, 127.0.0.1, 8090, SECURE",
-        "[::1]:0, ::1, 0, SECURE",
-        ":8090, '', 8090, SECURE",
+        "127.0.0.1:8090, 127.0.0.1, 8090, ''",
+        "[::1]:0, ::1, 0, ''",
+        ":8090, '', 8090, ''",
         "plaintext://broker-1.example.com:65535, broker-1.example.com, 65535, PLAINTEXT",
         "SSL://[::]:8090, ::, 8090, SSL",
     })

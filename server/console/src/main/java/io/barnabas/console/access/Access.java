@@ -18,13 +18,15 @@ import javax.net.ssl.SSLSession;
  * a listener with SASL log in with their name and password (HTTP Basic). Others are known by their certificate, or anonymous.
  */
 public final class Access {
+    private final ListenerChoice listener;
     private final ListenerSecurity security;
     private final Authorizer authorizer;
     private final PasswordLogins logins;
 
     /** @param logins null if the listener has no SASL */
-    public Access(ListenerSecurity security, Authorizer authorizer, PasswordLogins logins) {
-        this.security = security;
+    public Access(ListenerChoice listener, Authorizer authorizer, PasswordLogins logins) {
+        this.listener = listener;
+        this.security = listener.security();
         this.authorizer = authorizer;
         this.logins = logins;
     }
@@ -45,7 +47,10 @@ public final class Access {
      * @param refused takes the response for any other client
      */
     public void checkDescribe(Request request, Consumer<User> allowed, Consumer<Response> refused) {
-        if (security.tls() != null
+        String problem = listener.problem();
+        if (problem != null) {
+            refused.accept(Response.text(403, problem + "."));
+        } else if (security.tls() != null
                 && security.tls().config().clientAuth() == ClientAuth.REQUIRED
                 && !hasCertificate(request.tls())) {
             refused.accept(Response.text(403, "A client certificate is required."));

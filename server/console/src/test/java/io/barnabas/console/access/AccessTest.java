@@ -13,6 +13,7 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.common.security.scram.ScramServer.Account;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.security.AuthorizableRequest;
@@ -42,16 +43,15 @@ class AccessTest {
             ScramCredential.ofPassword(ScramMechanism.SCRAM_SHA_512, "scram:secret", new byte[] {1, 2}, 4096);
 
     private final List<PasswordLogins> toClose = new ArrayList<>();
-    private final BrokerSecurity security = new BrokerSecurity(
-            KafkaConfig.of(Map.of(
-                    "zookeeper.connect", "zk:2181",
-                    "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
-                    "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512",
-                    "connection.failed.authentication.delay.ms", "0",
-                    "listener.name.sasl_plaintext.plain.sasl.jaas.config",
-                            "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=\"right\""
-                                    + " user_bob=\"right\";")),
-            AccessTest::account);
+    private final KafkaConfig config = KafkaConfig.of(Map.of(
+            "zookeeper.connect", "zk:2181",
+            "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
+            "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512",
+            "connection.failed.authentication.delay.ms", "0",
+            "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                    "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=\"right\""
+                            + " user_bob=\"right\";"));
+    private final BrokerSecurity security = new BrokerSecurity(config, AccessTest::account);
     /** Allows what is not bob's. */
     private final Authorizer authorizer = new Authorizer() {
         @Override
@@ -104,6 +104,21 @@ class AccessTest {
     @Test
     void shouldNotAskForALoginOnAListenerWithoutLogins() throws Exception {
         assertEquals(ALLOWED, status("PLAINTEXT", null));
+    }
+
+    @Test
+    void shouldLetNoClientInAfterAListenerWithLoginsWasAdded() throws Exception {
+        // Given
+        Map<String, ListenerSecurity> present = new HashMap<>(Map.of("PLAINTEXT", ListenerSecurity.PLAINTEXT));
+        ListenerChoice choice =
+                new ListenerChoice(new HttpListenerConfig("", 0, ""), config.listeners(), () -> present);
+        assertEquals(ALLOWED, status(choice, null));
+
+        // When
+        present.putAll(security.allListeners());
+
+        // Then
+        assertEquals(403, status(choice, null));
     }
 
     @Test
@@ -164,7 +179,8 @@ class AccessTest {
 
     private static Request behindProxy(int port, String credentials) {
         String header = "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
-        return new Request("GET", "/", "/", Map.of(), name -> header, InetAddress.getLoopbackAddress(), port, null, new byte[0]);
+        return new Request(
+                "GET", "/", "/", Map.of(), name -> header, InetAddress.getLoopbackAddress(), port, null, new byte[0]);
     }
 
     private static void block(CompletableFuture<Void> begun, CountDownLatch end) {
@@ -183,8 +199,15 @@ class AccessTest {
     }
 
     private int status(String listenerName, String authorization) throws Exception {
-        ListenerSecurity listener = security.listener(listenerName);
-        Access access = new Access(listener, authorizer, listener.protocol().usesSasl() ? logins(listener) : null);
+        return status(
+                new ListenerChoice(
+                        new HttpListenerConfig("", 0, listenerName), config.listeners(), security::allListeners),
+                authorization);
+    }
+
+    private int status(ListenerChoice choice, String authorization) throws Exception {
+        ListenerSecurity listener = choice.security();
+        Access access = new Access(choice, authorizer, listener.protocol().usesSasl() ? logins(listener) : null);
         CompletableFuture<Integer> status = new CompletableFuture<>();
         Consumer<Response> refused = response -> status.complete(response.status());
         access.checkDescribe(request("10.0.0.1", authorization), user -> status.complete(ALLOWED), refused);

@@ -80,6 +80,11 @@ public final class BrokerSecurity {
         return listeners.get(name);
     }
 
+    /** The protection of all present listeners, by their names. */
+    public Map<String, ListenerSecurity> allListeners() {
+        return listeners;
+    }
+
     /** The protection of connections to this listener of other brokers. */
     public ClientSecurity link(String listenerName) {
         return links.get(listenerName);

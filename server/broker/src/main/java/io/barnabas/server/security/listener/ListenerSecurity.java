@@ -2,6 +2,7 @@ package io.barnabas.server.security.listener;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
@@ -71,6 +72,11 @@ public final class ListenerSecurity {
     /** Uses another certificate for new connections. Existing ones keep theirs. */
     public void replaceTls(TlsContext newTls) {
         tls = newTls;
+    }
+
+    /** Whether every client needs credentials or a certificate. TLS alone only encrypts. */
+    public boolean authenticates() {
+        return protocol.usesSasl() || (tls != null && tls.config().clientAuth() == ClientAuth.REQUIRED);
     }
 
     /** Whether users log in with their SCRAM credentials. */
