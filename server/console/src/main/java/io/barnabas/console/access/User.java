@@ -43,6 +43,11 @@ public final class User implements AuthorizableRequest {
         return maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
     }
 
+    /** Whether the user may alter the cluster. It can then give itself every other permission. */
+    public boolean isAdministrator() {
+        return maySee(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
     /** Whether the user may do what it asks for. */
     public boolean may(AclOperation operation, ResourceType type, String name) {
         return authorizer.authorize(this, operation, type, name, Audit.ONCE);

@@ -1,5 +1,7 @@
 package io.barnabas.console.integration;
 
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Frame;
@@ -14,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The connectors of Kafka Connect. Their settings are not shown, because they contain passwords. */
+/**
+ * The connectors of Kafka Connect. Their settings are not shown, because they contain passwords. The broker asks with its own
+ * credentials, and errors can quote records, so the page is for administrators.
+ */
 public final class ConnectorsPage implements Page {
     private static final String RUNNING = "RUNNING";
 
@@ -44,6 +49,10 @@ public final class ConnectorsPage implements Page {
 
     @Override
     public Response show(Request request, User user) {
+        if (connect != null && !user.isAdministrator()) {
+            return Response.text(
+                    403, user.refusal(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
+        }
         Frame frame = new Frame(Section.CONNECTORS.title(), Section.CONNECTORS, user, brokerId);
         return templates.render("connectors", frame, connectors());
     }

@@ -2,6 +2,8 @@ package io.barnabas.console.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Frame;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** One subject of the schema registry, with the text of one version. */
 public final class SubjectPage implements Page {
@@ -24,6 +28,8 @@ public final class SubjectPage implements Page {
     private static final String SUBJECT = "subject";
     private static final String VERSION = "version";
     private static final String LATEST = "latest";
+    /** Only names that a topic can have: with a context, such as {@code :.:}, the registry has other names for a subject. */
+    private static final Pattern OF_TOPIC = Pattern.compile("([a-zA-Z0-9._-]+)-(key|value)");
 
     private final JsonSource registry;
     private final int brokerId;
@@ -65,11 +71,25 @@ public final class SubjectPage implements Page {
         return Address.of(PATH, SUBJECT, subject, VERSION, version);
     }
 
+    /**
+     * Whether a page may show a subject. The broker asks the registry with its own credentials, so the user's permissions in Kafka
+     * decide: readers of a topic see its subjects, and administrators see all.
+     */
+    static boolean isVisible(String subject, User user) {
+        Matcher ofTopic = OF_TOPIC.matcher(subject);
+        return user.isAdministrator()
+                || (ofTopic.matches() && user.maySee(AclOperation.READ, ResourceType.TOPIC, ofTopic.group(1)));
+    }
+
     @Override
     public Response show(Request request, User user) {
         String name = request.parameter(SUBJECT);
         if (registry == null) {
             return Response.text(404, "This broker has no schema registry.");
+        }
+        if (!isVisible(name, user)) {
+            return Response.text(
+                    403, user.principal() + " may neither read the topic of this subject nor alter the cluster.");
         }
         Subject subject;
         try {

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The subjects of the schema registry. */
+/** The subjects of the schema registry that the user may see. */
 public final class SubjectsPage implements Page {
     private static final String SEARCH = "search";
 
@@ -42,10 +42,10 @@ public final class SubjectsPage implements Page {
     @Override
     public Response show(Request request, User user) {
         Frame frame = new Frame(Section.SCHEMAS.title(), Section.SCHEMAS, user, brokerId);
-        return templates.render("subjects", frame, subjects(request));
+        return templates.render("subjects", frame, subjects(request, user));
     }
 
-    private Subjects subjects(Request request) {
+    private Subjects subjects(Request request, User user) {
         String search = request.parameter(SEARCH).strip();
         if (registry == null) {
             return new Subjects(false, search, "", null);
@@ -54,6 +54,7 @@ public final class SubjectsPage implements Page {
         try {
             List<String> found = Answers.strings(registry.get("/subjects")).stream()
                     .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
+                    .filter(name -> SubjectPage.isVisible(name, user))
                     .sorted()
                     .toList();
             Slice<SubjectRow> rows = Slice.of(

@@ -13,6 +13,7 @@ import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Templates;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -83,5 +84,32 @@ class IntegrationPagesTest {
         assertTrue(show(new ConnectorsPage(this::answer, 1, templates)).contains("does not answer"));
         assertTrue(show(new SubjectsPage(null, 1, templates)).contains("confluent.schema.registry.url"));
         assertEquals(1, show(new ConnectorsPage(null, 1, templates)).split("barnabas.connect.url").length - 1);
+    }
+
+    @Test
+    void shouldNotLendTheCredentialsOfTheBroker() {
+        // Given
+        User reader = FakeUser.without("alice", Set.of("ALTER CLUSTER kafka-cluster", "READ TOPIC salaries"));
+        answers.put("/subjects", "[\"orders-value\", \"salaries-value\", \"com.example.Salary\"]");
+        SubjectPage subject = new SubjectPage(this::answer, 1, templates);
+
+        // When
+        String list = Html.visible(new SubjectsPage(this::answer, 1, templates).show(Html.request(), reader));
+
+        // Then
+        assertTrue(list.contains("orders-value"), list);
+        assertFalse(list.contains("alar"), list);
+        assertEquals(
+                200,
+                subject.show(Html.request("subject", "orders-value"), reader).status());
+        for (String hidden : List.of("salaries-value", ":.:salaries-value", "com.example.Salary")) {
+            assertEquals(
+                    403, subject.show(Html.request("subject", hidden), reader).status(), hidden);
+        }
+        assertEquals(
+                403,
+                new ConnectorsPage(this::answer, 1, templates)
+                        .show(Html.request(), reader)
+                        .status());
     }
 }
