@@ -171,6 +171,7 @@ final class BufferRecordCursor extends RecordCursor {
         if (headerCount == 0) {
             return Header.NONE;
         }
+        RecordLimits.throwIfTooMany(headerCount);
         int next = position;
         position = headersPosition;
         Header[] headers = new Header[headerCount];

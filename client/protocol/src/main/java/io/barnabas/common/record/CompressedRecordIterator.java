@@ -99,9 +99,10 @@ final class CompressedRecordIterator implements Iterator<Record> {
             length[lengthSize++] = readByte();
         } while (length[lengthSize - 1] < 0);
         int size = Varints.readInt(ByteBuffer.wrap(length));
-        if (size < 0 || size > Integer.MAX_VALUE - 16) {
+        if (size < 0) {
             throw new InvalidRecordException("Invalid record size: " + size);
         }
+        RecordLimits.throwIfTooLarge(size);
         int total = lengthSize + size;
         byte[] record = Arrays.copyOf(length, Math.max(lengthSize, Math.min(total, FIRST_CHUNK)));
         int filled = lengthSize;

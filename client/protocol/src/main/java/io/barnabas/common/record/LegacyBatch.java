@@ -27,6 +27,8 @@ final class LegacyBatch {
     static final int TIMESTAMP_OFFSET = 18;
 
     private static final int FIRST_CHUNK = 16 * 1024;
+    /** The approximate size of the objects that describe one message. */
+    private static final int OBJECT_BYTES = 256;
 
     private LegacyBatch() {}
 
@@ -87,7 +89,12 @@ final class LegacyBatch {
 
     private static List<RecordBatch> innerMessages(RecordBatch batch, ByteBuffer compressed, BufferSupplier buffers) {
         List<RecordBatch> messages = new ArrayList<>();
-        forEachInner(batch, compressed, Integer.MAX_VALUE, buffers, messages::add);
+        long[] heapBytes = {0};
+        forEachInner(batch, compressed, Integer.MAX_VALUE, buffers, message -> {
+            heapBytes[0] += message.sizeInBytes() + OBJECT_BYTES;
+            RecordLimits.throwIfTooLarge(heapBytes[0]);
+            messages.add(message);
+        });
         return messages;
     }
 
@@ -149,6 +156,7 @@ final class LegacyBatch {
             throw new InvalidRecordException(
                     "A compressed message unpacks to " + total + " bytes, more than the limit of " + maxBytes);
         }
+        RecordLimits.throwIfTooLarge(total);
         byte[] message = Arrays.copyOf(overhead, Math.min(total, FIRST_CHUNK));
         int filled = overhead.length;
         while (filled < total) {

@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -22,6 +26,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -306,6 +311,21 @@ class UnifiedLogTest {
         assertEquals(new EpochEndOffset(0, 40L), log.endOffsetForEpoch(0));
         assertEquals(new EpochEndOffset(2, 120L), log.endOffsetForEpoch(2));
         assertEquals(EpochEndOffset.UNDEFINED, log.endOffsetForEpoch(3));
+    }
+
+    @Test
+    void shouldFindATimestampWithoutKeepingTheRecords() throws IOException {
+        // Given a record with more headers than an iterator accepts
+        UnifiedLog log = fixture.create(Map.of());
+        Header[] headers = new Header[2_000_000];
+        Arrays.fill(headers, new Header("", null));
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.of(CompressionType.GZIP))
+                .appendWithOffset(0, 1000, (ByteBuffer) null, null, headers)
+                .appendWithOffset(1, 2000, (ByteBuffer) null, null);
+        log.appendAsLeader(batch.build(), 0, AppendContext.CLIENT);
+
+        // When, then
+        assertEquals(new TimestampAndOffset(2000L, 1L, 0), log.offsetForTimestamp(1500L));
     }
 
     /** The broker led in epoch 6 without an append. Unless it drops that epoch, it disagrees with its leader permanently. */

@@ -3,10 +3,14 @@ package io.barnabas.storage.log.segment;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordCursor;
+import io.barnabas.common.record.TimestampType;
+import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import java.io.IOException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads all batches of a segment, to recover it after an unclean shutdown or to find a record by its time stamp. */
 public final class SegmentScan {
@@ -121,26 +125,54 @@ public final class SegmentScan {
         while (cursor != null) {
             long known = max == null ? RecordBatch.NO_TIMESTAMP : max.timestamp();
             if (cursor.header().maxTimestamp() > known) {
-                for (Record record : cursor.load(Integer.MAX_VALUE)) {
-                    if (record.offset() >= startOffset && record.timestamp() > known) {
-                        known = record.timestamp();
-                        max = new TimestampAndOffset(
-                                known, record.offset(), cursor.header().partitionLeaderEpoch());
-                    }
-                }
+                max = latest(cursor.load(Integer.MAX_VALUE), startOffset, max);
             }
             cursor = cursor.next() ? cursor : null;
         }
         return max;
     }
 
-    private static TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
-        for (Record record : batch) {
-            if (record.timestamp() >= timestamp && record.offset() >= startingOffset) {
-                return new TimestampAndOffset(record.timestamp(), record.offset(), batch.partitionLeaderEpoch());
+    /** The first record with the largest time stamp, if that is larger than the known one, which can be null. */
+    private static TimestampAndOffset latest(RecordBatch batch, long startOffset, TimestampAndOffset known) {
+        TimestampAndOffset[] max = {known};
+        firstMatch(batch, record -> {
+            long largest = max[0] == null ? RecordBatch.NO_TIMESTAMP : max[0].timestamp();
+            if (record.offset() >= startOffset && record.timestamp() > largest) {
+                max[0] = record;
             }
+            return false;
+        });
+        return max[0];
+    }
+
+    private static TimestampAndOffset find(RecordBatch batch, long timestamp, long startingOffset) {
+        return firstMatch(batch, record -> record.timestamp() >= timestamp && record.offset() >= startingOffset);
+    }
+
+    /** Skips keys, values and headers, because they can unpack to more than the heap holds. Returns null if no record matches. */
+    private static TimestampAndOffset firstMatch(RecordBatch batch, Predicate<TimestampAndOffset> test) {
+        int epoch = batch.partitionLeaderEpoch();
+        if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
+            for (Record record : batch) {
+                TimestampAndOffset found = new TimestampAndOffset(record.timestamp(), record.offset(), epoch);
+                if (test.test(found)) {
+                    return found;
+                }
+            }
+            return null;
         }
-        return null;
+        boolean isAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        try (RecordCursor records = batch.cursor(BufferSupplier.NO_CACHING)) {
+            while (records.next()) {
+                long timestamp = isAppendTime ? batch.maxTimestamp() : batch.baseTimestamp() + records.timestampDelta();
+                TimestampAndOffset found =
+                        new TimestampAndOffset(timestamp, batch.baseOffset() + records.offsetDelta(), epoch);
+                if (test.test(found)) {
+                    return found;
+                }
+            }
+            return null;
+        }
     }
 
     /** The largest time stamp, from the time index and the batches behind its last entry. */

@@ -1,0 +1,28 @@
+package io.barnabas.common.record;
+
+/**
+ * The limits of the records that {@link RecordBatch#iterator} puts on the heap. {@code max.message.bytes} does not limit them: a
+ * batch of 1 MB can unpack to gigabytes, and a header of two bytes becomes objects of about 80.
+ */
+final class RecordLimits {
+    /** A reader such as the log cleaner has several copies of a record at a time. */
+    private static final int HEAP_SHARES = 16;
+
+    static final int MAX_BYTES = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
+    static final int MAX_HEADERS = 1_000_000;
+
+    private RecordLimits() {}
+
+    static void throwIfTooLarge(long unpackedBytes) {
+        if (unpackedBytes > MAX_BYTES) {
+            throw new InvalidRecordException("Compressed data unpacks to " + unpackedBytes + " bytes. The limit is "
+                    + MAX_BYTES + " bytes, and it grows with the heap");
+        }
+    }
+
+    static void throwIfTooMany(int headers) {
+        if (headers > MAX_HEADERS) {
+            throw new InvalidRecordException("A record has " + headers + " headers. The limit is " + MAX_HEADERS);
+        }
+    }
+}
