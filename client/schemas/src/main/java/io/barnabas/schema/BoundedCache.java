@@ -1,24 +1,30 @@
 package io.barnabas.schema;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
-/** Remembers a limited number of values. The least recently used one is forgotten first. Thread-safe. */
+/** Remembers values up to a limited number or weight. The least recently used one is forgotten first. Thread-safe. */
 public final class BoundedCache<K, V> {
     private static final int INITIAL_CAPACITY = 16;
     private static final float LOAD_FACTOR = 0.75f;
 
-    private final Map<K, V> values;
+    private final Map<K, V> values = new LinkedHashMap<>(INITIAL_CAPACITY, LOAD_FACTOR, true);
+    private final int maxSize;
+    private final long maxWeight;
+    private final ToLongFunction<V> weigher;
+    private long weight;
 
     public BoundedCache(int maxSize) {
-        values = new LinkedHashMap<>(INITIAL_CAPACITY, LOAD_FACTOR, true) {
-            private static final long serialVersionUID = 1;
+        this(maxSize, 0, value -> 0);
+    }
 
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > maxSize;
-            }
-        };
+    /** @param maxWeight of all values together, in the unit of the weigher. The newest value stays even if it is heavier */
+    public BoundedCache(int maxSize, long maxWeight, ToLongFunction<V> weigher) {
+        this.maxSize = maxSize;
+        this.maxWeight = maxWeight;
+        this.weigher = weigher;
     }
 
     /** The value, or null. */
@@ -27,6 +33,12 @@ public final class BoundedCache<K, V> {
     }
 
     public synchronized void put(K key, V value) {
-        values.put(key, value);
+        V replaced = values.put(key, value);
+        weight += weigher.applyAsLong(value) - (replaced == null ? 0 : weigher.applyAsLong(replaced));
+        Iterator<V> eldest = values.values().iterator();
+        while (values.size() > maxSize || (weight > maxWeight && values.size() > 1)) {
+            weight -= weigher.applyAsLong(eldest.next());
+            eldest.remove();
+        }
     }
 }

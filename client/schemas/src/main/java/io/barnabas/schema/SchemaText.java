@@ -15,4 +15,10 @@ public record SchemaText(SchemaType type, String text, List<SchemaReference> ref
     public static SchemaText of(SchemaType type, String text) {
         return new SchemaText(type, text, List.of(), Map.of());
     }
+
+    /** The number of characters in all texts. */
+    public long chars() {
+        return text.length()
+                + resolved.values().stream().mapToLong(String::length).sum();
+    }
 }

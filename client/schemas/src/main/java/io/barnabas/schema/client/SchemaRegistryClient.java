@@ -24,9 +24,11 @@ import java.util.Set;
  */
 public final class SchemaRegistryClient {
     private static final int CACHED_SCHEMAS = 1000;
+    private static final int CACHED_CHARS = 16 << 20;
 
     private final RegistryConnection connection;
-    private final BoundedCache<Integer, SchemaText> byId = new BoundedCache<>(CACHED_SCHEMAS);
+    private final BoundedCache<Integer, SchemaText> byId =
+            new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, SchemaText::chars);
     private final BoundedCache<SubjectSchema, Integer> ids = new BoundedCache<>(CACHED_SCHEMAS);
 
     private record SubjectSchema(String subject, SchemaText schema) {}

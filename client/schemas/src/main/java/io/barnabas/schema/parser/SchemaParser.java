@@ -22,10 +22,9 @@ public final class SchemaParser {
     /** @throws InvalidSchemaException if the text or one that it uses is not a schema of its type */
     public static ParsedSchema parse(SchemaText text) throws InvalidSchemaException {
         int maxChars = text.type() == SchemaType.PROTOBUF ? MAX_PROTOBUF_CHARS : MAX_CHARS;
-        long chars = text.text().length();
+        long chars = text.chars();
         checkDepth(text.text());
         for (String referenced : text.resolved().values()) {
-            chars += referenced.length();
             checkDepth(referenced);
         }
         if (chars > maxChars) {

@@ -45,7 +45,7 @@ final class AvroToJson {
             case STRING -> json.writeString(input.readText(input.readZigZag()));
             case BYTES -> writeBytes(input.readZigZag());
             case FIXED -> writeBytes(schema.getFixedSize());
-            case ENUM -> json.writeString(choose(schema.getEnumSymbols()));
+            case ENUM -> json.writeString(input.countName(choose(schema.getEnumSymbols())));
             case UNION -> writeUnion(choose(schema.getTypes()));
             case RECORD, ARRAY, MAP -> writeContainer(schema);
         }
@@ -70,7 +70,7 @@ final class AvroToJson {
             return;
         }
         json.writeStartObject();
-        json.writeFieldName(type.getFullName());
+        json.writeFieldName(input.countName(type.getFullName()));
         write(type);
         json.writeEndObject();
     }
@@ -87,7 +87,7 @@ final class AvroToJson {
             json.writeStartObject();
             if (schema.getType() == Schema.Type.RECORD) {
                 for (Schema.Field field : schema.getFields()) {
-                    json.writeFieldName(field.name());
+                    json.writeFieldName(input.countName(field.name()));
                     write(field.schema());
                 }
             } else {

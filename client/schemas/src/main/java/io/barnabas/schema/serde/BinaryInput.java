@@ -3,6 +3,7 @@ package io.barnabas.schema.serde;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the encodings that Avro and Protobuf share. Records are untrusted input, so it checks every length and limits the number
@@ -13,11 +14,17 @@ public final class BinaryInput {
     private static final int MAX_EMPTY_VALUES = 1_000_000;
 
     private static final int MAX_DEPTH = 100;
+    private static final int VALUES_PER_CLOCK_CHECK = 256;
+    /** A value takes a character or more, and a comma follows it. */
+    private static final int MIN_VALUE_CHARS = 2;
 
     /** What may still be read from one record. */
     private static final class Limits {
         long values;
         int depth;
+        long chars = Long.MAX_VALUE;
+        /** Null if there is none. */
+        Long deadlineNs;
     }
 
     private final ByteBuffer data;
@@ -34,6 +41,26 @@ public final class BinaryInput {
         limits.values = (long) MAX_EMPTY_VALUES + data.length;
     }
 
+    /** Limits the text that the schema adds to this input, and the time from now on. */
+    BinaryInput limit(long maxChars, long maxMs) {
+        limits.chars = maxChars;
+        limits.deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(maxMs);
+        return this;
+    }
+
+    /** Must be called for each name that the output takes from the schema. A record can repeat it without any bytes. */
+    String countName(String name) {
+        countChars(name.length());
+        return name;
+    }
+
+    private void countChars(int chars) {
+        limits.chars -= chars;
+        if (limits.chars < 0) {
+            throw new RecordFormatException("The decoding was cut off, because the record is too long as JSON");
+        }
+    }
+
     public boolean hasMore() {
         return data.hasRemaining();
     }
@@ -42,6 +69,12 @@ public final class BinaryInput {
     public void countValue() {
         if (--limits.values < 0) {
             throw new RecordFormatException("The record has more than " + MAX_EMPTY_VALUES + " empty values");
+        }
+        countChars(MIN_VALUE_CHARS);
+        if (limits.deadlineNs != null
+                && limits.values % VALUES_PER_CLOCK_CHECK == 0
+                && System.nanoTime() - limits.deadlineNs >= 0) {
+            throw new RecordFormatException("The decoding was cut off, because it takes too long");
         }
     }
 

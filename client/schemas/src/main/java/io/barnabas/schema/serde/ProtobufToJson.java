@@ -39,9 +39,9 @@ final class ProtobufToJson {
         for (Field field : message.getFieldsAndOneOfFields()) {
             input.countValue();
             byNumber.put(field.getTag(), field);
-            JsonNode absent = oneOfMembers.contains(field) ? null : absent(message, field);
+            JsonNode absent = oneOfMembers.contains(field) ? null : absent(message, field, input);
             if (absent != null) {
-                object.set(field.getJsonName(), absent);
+                object.set(input.countName(field.getJsonName()), absent);
             }
         }
         while (input.hasMore()) {
@@ -59,7 +59,7 @@ final class ProtobufToJson {
     }
 
     /** The value to show for a field that the record lacks, or null to omit the field. */
-    private JsonNode absent(MessageType message, Field field) {
+    private JsonNode absent(MessageType message, Field field, BinaryInput input) {
         ProtoType type = field.getType();
         if (type.isMap()) {
             return JSON.objectNode();
@@ -71,18 +71,21 @@ final class ProtobufToJson {
             return null;
         }
         if (types.getType(type) instanceof EnumType enumeration) {
-            return constant(enumeration, 0);
+            return constant(enumeration, 0, input);
         }
         return type.isScalar() ? ProtobufScalars.absent(type) : null;
     }
 
-    private static JsonNode constant(EnumType type, int number) {
+    private static JsonNode constant(EnumType type, int number, BinaryInput input) {
         EnumConstant constant = type.constant(number);
-        return constant == null ? JSON.numberNode(number) : JSON.textNode(constant.getName());
+        return constant == null ? JSON.numberNode(number) : JSON.textNode(input.countName(constant.getName()));
     }
 
     private void read(Field field, int wireType, BinaryInput input, ObjectNode object) {
         String name = field.getJsonName();
+        if (!object.has(name)) {
+            input.countName(name);
+        }
         ProtoType type = field.getType();
         if (type.isMap()) {
             readEntry(type, input.slice(input.readVarint()), object.withObjectProperty(name));
@@ -102,6 +105,7 @@ final class ProtobufToJson {
     }
 
     private void readEntry(ProtoType map, BinaryInput entry, ObjectNode object) {
+        entry.countValue();
         JsonNode key = ProtobufScalars.absent(map.getKeyType());
         JsonNode value = null;
         while (entry.hasMore()) {
@@ -116,7 +120,7 @@ final class ProtobufToJson {
         ProtoType type = map.getValueType();
         if (value == null) {
             value = types.getType(type) instanceof EnumType enumeration
-                    ? constant(enumeration, 0)
+                    ? constant(enumeration, 0, entry)
                     : type.isScalar() ? ProtobufScalars.absent(type) : JSON.objectNode();
         }
         object.set(key.asText(), value);
@@ -141,7 +145,7 @@ final class ProtobufToJson {
             return convert(message, input.slice(input.readVarint()));
         }
         if (types.getType(type) instanceof EnumType enumeration) {
-            return constant(enumeration, (int) input.readVarint());
+            return constant(enumeration, (int) input.readVarint(), input);
         }
         return ProtobufScalars.read(type, input);
     }

@@ -1,29 +1,40 @@
 package io.barnabas.schema.serde;
 
+import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Converts keys and values with a schema into JSON. The web console loads it with a class loader of its own, so all of its types
  * belong to the JDK. Thread-safe.
  */
 public final class RecordJson implements Function<byte[], String> {
+    /** The limits of one record. It is decoded in the broker's heap, and a few bytes can stand for gigabytes of JSON. */
+    private static final int MAX_CHARS = 1 << 20;
+
+    private static final int MAX_MS = 2_000;
+
     private final RecordText text;
 
     /** @param settings of {@link SchemaRegistryClient} */
     public RecordJson(Map<String, String> settings) {
-        text = new RecordText(new SchemaRegistryClient(settings)::byId);
+        this(new SchemaRegistryClient(settings)::byId);
+    }
+
+    RecordJson(IntFunction<SchemaText> schemas) {
+        text = new RecordText(schemas, input -> input.limit(MAX_CHARS, MAX_MS));
     }
 
     /**
      * Returns the JSON text.
      *
      * @throws UncheckedIOException if the registry does not answer
-     * @throws RuntimeException if the schema is unknown or does not fit
+     * @throws RuntimeException if the schema is unknown or does not fit, or if the record exceeds a limit
      */
     @Override
     public String apply(byte[] data) {

@@ -13,17 +13,30 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /** Shows keys and values of records as JSON, with the help of the registry. Thread-safe. */
 public final class RecordText {
     private static final int CACHED_SCHEMAS = 200;
+    /** A parsed schema takes many times the memory of its text. */
+    private static final int CACHED_CHARS = 2 << 20;
 
     private final IntFunction<SchemaText> schemas;
-    private final BoundedCache<Integer, ParsedSchema> parsed = new BoundedCache<>(CACHED_SCHEMAS);
+    private final UnaryOperator<BinaryInput> limits;
+    private final BoundedCache<Integer, Parsed> parsed =
+            new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, Parsed::chars);
+
+    private record Parsed(ParsedSchema schema, long chars) {}
 
     /** @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId} */
     public RecordText(IntFunction<SchemaText> schemas) {
+        this(schemas, UnaryOperator.identity());
+    }
+
+    /** @param limits sets the limits of each record */
+    RecordText(IntFunction<SchemaText> schemas, UnaryOperator<BinaryInput> limits) {
         this.schemas = schemas;
+        this.limits = limits;
     }
 
     /** @param json the value as JSON text */
@@ -41,31 +54,33 @@ public final class RecordText {
                     "The record has no schema: it does not begin with a zero and the id of a schema");
         }
         int id = RecordHeader.schemaId(data);
-        ParsedSchema schema = parsed.get(id);
-        if (schema == null) {
-            schema = parse(id);
-            parsed.put(id, schema);
+        Parsed known = parsed.get(id);
+        if (known == null) {
+            known = parse(id);
+            parsed.put(id, known);
         }
+        ParsedSchema schema = known.schema();
         BinaryInput input = new BinaryInput(data, RecordHeader.BYTES);
         String json =
                 switch (schema.type()) {
                     case AVRO -> avro((AvroSchema) schema, data);
                     case JSON -> input.readText((long) data.length - RecordHeader.BYTES);
-                    case PROTOBUF -> protobuf((ProtobufSchema) schema, input);
+                    case PROTOBUF -> protobuf((ProtobufSchema) schema, limits.apply(input));
                 };
         return new Decoded(id, schema.type(), json);
     }
 
-    private ParsedSchema parse(int id) {
+    private Parsed parse(int id) {
         try {
-            return SchemaParser.parse(schemas.apply(id));
+            SchemaText text = schemas.apply(id);
+            return new Parsed(SchemaParser.parse(text), text.chars());
         } catch (InvalidSchemaException e) {
             throw new RecordFormatException("The schema " + id + " of the record cannot be used. " + e.getMessage(), e);
         }
     }
 
-    private static String avro(AvroSchema avro, byte[] data) {
-        return AvroToJson.convert(avro.schema(), AvroFraming.unwrap(avro.schema(), data));
+    private String avro(AvroSchema avro, byte[] data) {
+        return AvroToJson.convert(avro.schema(), limits.apply(AvroFraming.unwrap(avro.schema(), data)));
     }
 
     private static String protobuf(ProtobufSchema schema, BinaryInput input) {

@@ -43,7 +43,8 @@ final class WellKnownTypes {
     }
 
     private static JsonNode duration(ObjectNode message) {
-        BigDecimal seconds = new BigDecimal(message.get("seconds").asText())
+        // A schema can declare its own Duration, with a text such as 1e999999999 as its seconds.
+        BigDecimal seconds = BigDecimal.valueOf(message.get("seconds").asLong())
                 .add(BigDecimal.valueOf(message.get("nanos").asLong(), NANO_DIGITS))
                 .stripTrailingZeros();
         // 0, 3, 6 or 9 digits after the point.

@@ -3,6 +3,7 @@ package io.barnabas.schema.serde;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,8 +11,12 @@ import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.serde.RecordText.Decoded;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordTextTest {
     private static final String PROTO =
@@ -101,5 +106,68 @@ class RecordTextTest {
     @Test
     void shouldShowPlainBytesThatHaveNoLength() {
         assertEquals("\"ab\"", json(SchemaText.of(SchemaType.AVRO, "\"bytes\""), new byte[] {'a', 'b'}));
+    }
+
+    /** LONG stands for a name of 1,000 characters. The record is its start, 2,000 times its element, and its end. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            AVRO | {'type':'array','items':{'type':'record','name':'R','fields':[{'name':'LONG','type':'null'}]}} | a01f | `` | 00
+            AVRO | {'type':'array','items':{'type':'enum','name':'E','symbols':['LONG']}} | a01f | 00 | 00
+            AVRO | {'type':'array','items':[{'type':'fixed','name':'LONG','size':0}]} | a01f | 00 | 00
+            AVRO | {'type':'array','items':'null'} | 80ea49 | `` | 00
+            PROTOBUF | syntax='proto3'; message M { repeated M m = 1; int32 LONG = 2; } | 00 | 0a00 | ``
+            PROTOBUF | syntax='proto3'; message M { repeated M m = 1; optional int32 LONG = 2; } | 00 | 0a021001 | ``
+            PROTOBUF | syntax='proto3'; message M { repeated E e = 1; enum E { LONG = 0; } } | 00 | 0800 | ``
+            """)
+    void shouldLimitTheJsonOfTheConsole(SchemaType type, String schema, String start, String element, String end) {
+        // Given
+        SchemaText text = SchemaText.of(type, schema.replace('\'', '"').replace("LONG", "n".repeat(1_000)));
+        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex(start + element.repeat(2_000) + end));
+
+        // When
+        RecordFormatException cut =
+                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text).apply(data));
+
+        // Then
+        assertTrue(cut.getMessage().contains("too long as JSON"), cut.getMessage());
+        assertTrue(new RecordText(id -> text).decode(data).json().length() > 1 << 20, "commands show all of it");
+    }
+
+    @Test
+    void shouldStopWhenItsTimeIsOver() {
+        RecordText text = new RecordText(
+                id -> SchemaText.of(SchemaType.AVRO, "{\"type\":\"array\",\"items\":\"null\"}"),
+                input -> input.limit(Long.MAX_VALUE, 0));
+        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex("a01f00"));
+        assertThrows(RecordFormatException.class, () -> text.decode(data));
+    }
+
+    @Test
+    void shouldNotExpandTheExponentOfAFalseDuration() {
+        String schema =
+                "syntax = \"proto3\"; package google.protobuf; message Duration { string seconds = 1; int32 nanos = 2; }";
+        String json =
+                json(SchemaText.of(SchemaType.PROTOBUF, schema), "\0\n\u00061e9999".getBytes(StandardCharsets.UTF_8));
+        assertTrue(json.length() < 100, json);
+    }
+
+    @Test
+    void shouldNotKeepManyLargeSchemas() {
+        // Given
+        List<Integer> asked = new ArrayList<>();
+        RecordText text = new RecordText(id -> {
+            asked.add(id);
+            return SchemaText.of(SchemaType.AVRO, "\"null\"" + " ".repeat(1_000_000));
+        });
+
+        // When
+        List.of(1, 2, 3, 3, 1).forEach(id -> text.decode(RecordHeader.prepend(id, new byte[0])));
+
+        // Then
+        assertEquals(List.of(1, 2, 3, 1), asked);
     }
 }
