@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
  * Reads the records of a batch of magic 2 in order and copies each key and value into its own array. It copies them
@@ -310,15 +311,34 @@ public final class BatchReader implements AutoCloseable {
         Header[] headers = new Header[headerCount];
         cursor = headersAt;
         for (int i = 0; i < headerCount; i++) {
-            int size = readVarint();
-            String key = new String(window, cursor, size, StandardCharsets.UTF_8);
-            cursor += size;
-            int valueLength = readVarint();
-            byte[] value = valueLength < 0 ? null : Arrays.copyOfRange(window, cursor, cursor + valueLength);
-            cursor += Math.max(0, valueLength);
-            headers[i] = new Header(key, value);
+            headers[i] = readHeader();
         }
         return headers;
+    }
+
+    public int headerCount() {
+        return headerCount;
+    }
+
+    /** Whether a header passes the test. It copies one at a time, in order, because a record can have millions. */
+    public boolean anyHeader(Predicate<Header> test) {
+        cursor = headersAt;
+        for (int i = 0; i < headerCount; i++) {
+            if (test.test(readHeader())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Header readHeader() {
+        int size = readVarint();
+        String key = new String(window, cursor, size, StandardCharsets.UTF_8);
+        cursor += size;
+        int valueLength = readVarint();
+        byte[] value = valueLength < 0 ? null : Arrays.copyOfRange(window, cursor, cursor + valueLength);
+        cursor += Math.max(0, valueLength);
+        return new Header(key, value);
     }
 
     private void finish() {

@@ -37,6 +37,9 @@ public final class SchemaDecoder {
     /** A page has many messages. They must not wait one after the other for a registry that does not answer. */
     private static final long PAUSE_MS = 10_000;
 
+    private static final Map<String, String> TIME_LIMITS =
+            Map.of("http.connect.timeout.ms", "2000", "http.read.timeout.ms", "5000");
+
     private final Function<byte[], String> converter;
     private final Time time;
     private volatile long silentUntilMs = Long.MIN_VALUE;
@@ -63,7 +66,7 @@ public final class SchemaDecoder {
         if (SchemaRegistryConfig.of(config).servers().isEmpty()) {
             return NONE;
         }
-        Map<String, String> settings = new HashMap<>();
+        Map<String, String> settings = new HashMap<>(TIME_LIMITS);
         config.originals().forEach((name, value) -> {
             if (name.startsWith(SchemaConfigs.PREFIX)) {
                 String clientsName = name.substring(SchemaConfigs.PREFIX.length());
@@ -89,6 +92,10 @@ public final class SchemaDecoder {
             return new Decoded(id, null, e.getMessage());
         } catch (RuntimeException e) {
             return new Decoded(id, null, e.getMessage());
+        } catch (StackOverflowError e) {
+            // The parsers of Avro and Protobuf also recurse along the names of types, which no limit of brackets
+            // covers.
+            return new Decoded(id, null, "the schema is nested too deeply");
         }
     }
 

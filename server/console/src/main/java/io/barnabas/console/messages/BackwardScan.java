@@ -55,9 +55,14 @@ final class BackwardScan extends PartitionScan {
 
     @Override
     void searchPart(MemoryRecords records) {
+        searchAndSelect(records);
+        // Otherwise each of many partitions would hold a page of messages.
+        found.clear();
+    }
+
+    private void searchAndSelect(MemoryRecords records) {
         long from = fetchOffset();
         low = from;
-        found.clear();
         long reached = records.firstBatch() == null ? end : from;
         int bytes = 1;
         for (RecordBatch batch : records.batches()) {

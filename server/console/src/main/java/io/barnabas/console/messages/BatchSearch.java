@@ -5,7 +5,6 @@ import io.barnabas.common.record.BatchRewriter.BatchTooLargeException;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.Header;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
@@ -14,15 +13,20 @@ import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.console.messages.Message.Field;
 import io.barnabas.console.messages.Message.MessageHeader;
+import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
 
 /** Finds messages in fetched batches. A small batch can unpack to gigabytes, so memory and time are limited here, too. */
 final class BatchSearch {
     /** Larger records are not shown. */
     private static final int MAX_RECORD_BYTES = 8 << 20;
+
+    private static final int MAX_HEADERS = 100;
+    private static final int MAX_HEADER_NAME = 200;
 
     private static final Field NO_FIELD = new Field(new byte[0], -1);
 
@@ -31,7 +35,7 @@ final class BatchSearch {
     private final Budget budget;
     private final BufferSupplier buffers = new BufferSupplier(2);
 
-    /** @param maxFieldBytes how much of each key, value and header is kept */
+    /** @param maxFieldBytes how much of each key, value and header is kept. No more headers are kept once they have that much together */
     BatchSearch(Filter filter, int maxFieldBytes, Budget budget) {
         this.filter = filter;
         this.maxFieldBytes = maxFieldBytes;
@@ -87,10 +91,13 @@ final class BatchSearch {
     }
 
     private Message message(int partition, RecordBatch batch, BatchReader reader) {
-        List<MessageHeader> headers = new ArrayList<>();
-        for (Header header : reader.headers()) {
-            headers.add(new MessageHeader(
-                    header.key(), field(header.value(), header.value() == null ? -1 : header.value().length)));
+        List<MessageHeader> headers = firstHeaders(reader);
+        StringJoiner note = new StringJoiner(". ");
+        if (headers.size() < reader.headerCount()) {
+            note.add("Cut after " + headers.size() + " of " + Format.count(reader.headerCount(), "header"));
+        }
+        if (batch.isTransactional()) {
+            note.add("In a transaction of producer " + batch.producerId());
         }
         return new Message(
                 partition,
@@ -99,7 +106,20 @@ final class BatchSearch {
                 field(reader.key(), reader.keySize()),
                 field(reader.value(), reader.valueSize()),
                 headers,
-                batch.isTransactional() ? "In a transaction of producer " + batch.producerId() : "");
+                note.toString());
+    }
+
+    private List<MessageHeader> firstHeaders(BatchReader reader) {
+        List<MessageHeader> headers = new ArrayList<>();
+        int[] bytes = {0};
+        reader.anyHeader(header -> {
+            String name = Format.cut(header.key(), MAX_HEADER_NAME);
+            Field value = field(header.value(), header.value() == null ? -1 : header.value().length);
+            headers.add(new MessageHeader(name, value));
+            bytes[0] += name.length() + value.bytes().length;
+            return headers.size() == MAX_HEADERS || bytes[0] >= maxFieldBytes;
+        });
+        return headers;
     }
 
     private Field field(byte[] bytes, int size) {

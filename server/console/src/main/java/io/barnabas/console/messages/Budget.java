@@ -3,7 +3,7 @@ package io.barnabas.console.messages;
 import io.barnabas.common.Time;
 import java.util.concurrent.TimeUnit;
 
-/** The bytes and the time that one search may take. */
+/** The bytes and the time that one search may take, or the decoding of what it has found. */
 final class Budget {
     private static final long MAX_BYTES = 64 << 20;
     private static final long MAX_MS = 4_000;

@@ -22,6 +22,7 @@ import java.util.Locale;
  */
 public record FieldText(String line, String text, String note, boolean isMissing) {
     private static final int LINE_LENGTH = 160;
+    private static final int PROBLEM_LENGTH = 300;
     private static final int DUMP_LINE = 16;
 
     /**
@@ -46,7 +47,9 @@ public record FieldText(String line, String text, String note, boolean isMissing
     private static FieldText ofSchema(Decoded decoded, Field field) {
         String schema = "schema " + decoded.schemaId();
         FieldText shown = decoded.json() == null ? binary(field) : text(decoded.json(), false, field);
-        String note = decoded.json() == null ? schema + ": " + decoded.problem() : schema;
+        String note = decoded.json() == null
+                ? schema + ": " + Format.cut(String.valueOf(decoded.problem()), PROBLEM_LENGTH)
+                : schema;
         return new FieldText(shown.line(), shown.text(), note, false);
     }
 
@@ -55,7 +58,7 @@ public record FieldText(String line, String text, String note, boolean isMissing
         String line = text.strip().replaceAll("\\s+", " ");
         boolean fits = line.length() <= LINE_LENGTH;
         return new FieldText(
-                fits ? line : line.substring(0, LINE_LENGTH) + "...",
+                Format.cut(line, LINE_LENGTH),
                 json != null ? json : fits && line.equals(text) ? "" : text,
                 isCut ? size(field) : "",
                 false);

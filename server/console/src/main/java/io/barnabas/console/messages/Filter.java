@@ -4,21 +4,27 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.record.BatchReader;
-import io.barnabas.common.record.Header;
 import java.util.Arrays;
 
 /** Selects records by their content. */
 public final class Filter {
+    /** The time to search a field can grow with its size times that of the text. */
+    private static final int MAX_TEXT_BYTES = 500;
+
     private final byte[] key;
     private final String text;
 
     /**
      * @param key the exact key; empty for any
      * @param text a part of the key, the value or a header; empty for any
+     * @throws IllegalArgumentException with a sentence for the user if the text is too long
      */
     public Filter(String key, String text) {
         this.key = key.getBytes(UTF_8);
         this.text = asLatin1(text.getBytes(UTF_8));
+        if (this.text.length() > MAX_TEXT_BYTES) {
+            throw new IllegalArgumentException("The text to find may have at most " + MAX_TEXT_BYTES + " bytes.");
+        }
     }
 
     /** Each byte becomes one character, because the JDK searches strings much faster than a loop would search arrays. */
@@ -43,11 +49,6 @@ public final class Filter {
     }
 
     private boolean headersContain(BatchReader record) {
-        for (Header header : record.headers()) {
-            if (contains(header.key().getBytes(UTF_8)) || contains(header.value())) {
-                return true;
-            }
-        }
-        return false;
+        return record.anyHeader(header -> contains(header.key().getBytes(UTF_8)) || contains(header.value()));
     }
 }

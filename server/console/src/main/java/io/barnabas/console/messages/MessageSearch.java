@@ -80,7 +80,7 @@ public final class MessageSearch {
 
     /** Searches for some seconds at most. */
     public Result search(Query query) {
-        Budget budget = new Budget(time);
+        Budget budget = newBudget();
         Selection selection = new Selection(query.maxMessages(), query.newestFirst());
         Map<Integer, String> problems = new TreeMap<>();
         List<PartitionScan> scans = scans(query, budget, selection, problems);
@@ -91,14 +91,18 @@ public final class MessageSearch {
         }
         Map<Integer, Long> next = new TreeMap<>();
         scans.stream().filter(scan -> !scan.isExhausted()).forEach(scan -> next.put(scan.partition, scan.position()));
-        return new Result(
-                selection.takeAll(),
-                next,
-                budget.records(),
-                budget.bytes(),
-                problems.entrySet().stream()
-                        .map(problem -> "Partition " + problem.getKey() + ": " + problem.getValue())
-                        .toList());
+        List<String> sentences = new ArrayList<>();
+        problems.forEach((partition, problem) -> sentences.add("Partition " + partition + ": " + problem));
+        // A search with a filter is expected to end like this, and has its own summary.
+        if (query.filter().isEmpty() && !open.isEmpty() && !isComplete(selection, open)) {
+            sentences.add("The page was cut, because the messages take too long to read.");
+        }
+        return new Result(selection.takeAll(), next, budget.records(), budget.bytes(), sentences);
+    }
+
+    /** A budget that begins now. */
+    Budget newBudget() {
+        return new Budget(time);
     }
 
     private static List<PartitionScan> open(List<PartitionScan> scans) {

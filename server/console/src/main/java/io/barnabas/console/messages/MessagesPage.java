@@ -164,34 +164,42 @@ public final class MessagesPage implements Page {
             problems.add("Only partitions 0 to " + (MAX_PARTITIONS - 1)
                     + " were searched. Choose one to see the messages of another.");
         }
+        PageFields fields = new PageFields(schemas, search.newBudget());
+        List<MessageRow> rows = result.messages().stream()
+                .map(message -> row(form.topic(), message, fields))
+                .toList();
+        if (fields.isCut()) {
+            problems.add("The page was cut, because its messages are too long or take too long to decode."
+                    + (isSingle ? "" : " Open a message to see more of it."));
+        }
         return new Messages(
                 form,
                 title(form, isForward),
                 problems,
-                result.messages().stream()
-                        .map(message -> row(form.topic(), message))
-                        .toList(),
+                rows,
                 isSingle,
                 filter.isEmpty() ? "" : summary(result),
                 (filter.isEmpty() ? "Show " : "Search ") + (isForward ? "later" : "older") + " messages",
-                result.next().isEmpty()
-                        ? null
-                        : Address.of(
-                                PATH,
-                                TOPIC,
-                                form.topic(),
-                                PARTITION,
-                                form.partition(),
-                                OFFSET,
-                                form.offset(),
-                                TIME,
-                                form.time(),
-                                KEY,
-                                form.key(),
-                                TEXT,
-                                form.text(),
-                                isForward ? AFTER : BEFORE,
-                                Positions.text(result.next())));
+                result.next().isEmpty() ? null : address(form, isForward ? AFTER : BEFORE, result.next()));
+    }
+
+    private static String address(Form form, String direction, Map<Integer, Long> positions) {
+        return Address.of(
+                PATH,
+                TOPIC,
+                form.topic(),
+                PARTITION,
+                form.partition(),
+                OFFSET,
+                form.offset(),
+                TIME,
+                form.time(),
+                KEY,
+                form.key(),
+                TEXT,
+                form.text(),
+                direction,
+                Positions.text(positions));
     }
 
     private static String title(Form form, boolean isForward) {
@@ -269,7 +277,7 @@ public final class MessagesPage implements Page {
         }
     }
 
-    private MessageRow row(String topic, Message message) {
+    private static MessageRow row(String topic, Message message, PageFields fields) {
         String partition = Integer.toString(message.partition());
         String offset = Long.toString(message.offset());
         return new MessageRow(
@@ -277,10 +285,10 @@ public final class MessagesPage implements Page {
                 message.partition(),
                 offset,
                 message.timestamp() < 0 ? "" : Format.time(message.timestamp()),
-                message.key() == null ? null : FieldText.of(message.key(), schemas),
-                message.value() == null ? null : FieldText.of(message.value(), schemas),
+                message.key() == null ? null : fields.text(message.key()),
+                message.value() == null ? null : fields.text(message.value()),
                 message.headers().stream()
-                        .map(header -> new HeaderRow(header.name(), FieldText.of(header.value(), schemas)))
+                        .map(header -> new HeaderRow(header.name(), fields.text(header.value())))
                         .toList(),
                 message.note());
     }

@@ -95,6 +95,11 @@ public final class Format {
         return Instant.ofEpochMilli(ms).toString();
     }
 
+    /** The text, or its first characters and three dots. */
+    public static String cut(String text, int maxChars) {
+        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
+    }
+
     /** One decimal place for numbers below ten only. */
     private static String decimal(double number) {
         return Math.abs(number) < 9.95 && number != Math.rint(number)

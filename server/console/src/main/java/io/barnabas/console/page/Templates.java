@@ -4,6 +4,7 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.barnabas.http.Response;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -20,6 +21,9 @@ public final class Templates {
             "Referrer-Policy",
             "same-origin");
 
+    /** A larger page is a long response. The server limits their number, so that slow clients cannot hold many in memory. */
+    private static final int PART_BYTES = 1 << 20;
+
     private final TemplateEngine engine =
             TemplateEngine.createPrecompiled(null, ContentType.Html, null, "io.barnabas.console.templates");
 
@@ -33,9 +37,10 @@ public final class Templates {
         StringOutput html = new StringOutput();
         engine.render(template + ".jte", Map.of("frame", frame, "page", page), html);
         byte[] bytes = html.toString().getBytes(StandardCharsets.UTF_8);
+        ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {
-            out.write(bytes);
-            return false;
+            out.write(rest.readNBytes(PART_BYTES));
+            return rest.available() > 0;
         });
     }
 }

@@ -227,6 +227,7 @@ class MessageSearchTest {
         // Then
         long position = result.next().get(0);
         assertTrue(position > 0 && position < 1_000, "stopped at " + position);
+        assertTrue(search(false, ALL, 500).problems().toString().contains("The page was cut"));
     }
 
     @Test

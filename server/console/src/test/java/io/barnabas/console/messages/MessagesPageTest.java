@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
@@ -17,8 +18,10 @@ import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,5 +123,59 @@ class MessagesPageTest {
     void shouldShowTopicsOnlyToThoseWhoMayReadThem() {
         assertEquals(404, page.show(Html.request("topic", "secrets"), reader).status());
         assertEquals(404, page.show(Html.request(), reader).status());
+    }
+
+    @Test
+    void shouldCutHeadersButSearchAllOfThem() {
+        // Given
+        Header[] headers = new Header[10_000];
+        Arrays.fill(headers, new Header("", null));
+        headers[0] = new Header("n".repeat(100_000), null);
+        headers[headers.length - 1] = new Header("last", null);
+        append(0, 1, "k", "v", headers);
+
+        // When
+        String html = html("topic", "orders", "text", "last");
+
+        // Then
+        assertTrue(html.length() < 100_000, html.length() + " characters");
+        assertTrue(html.contains("Cut after 100 of 10,000 headers"), html);
+    }
+
+    @Test
+    void shouldKeepOnlyAFewLargeHeaders() {
+        Header[] headers = new Header[20];
+        Arrays.fill(headers, new Header("h", new byte[5_000]));
+        append(0, 1, "k", "v", headers);
+        assertTrue(html("topic", "orders").contains("Cut after 2 of 20 headers"));
+    }
+
+    @Test
+    void shouldLimitTheTextOfAllMessagesTogether() {
+        // Given JSON that grows ninefold when it is formatted
+        String json = "[".repeat(8) + "1,".repeat(4_000) + "1" + "]".repeat(8);
+        for (int i = 0; i < 50; i++) {
+            append(i, i, json, json);
+        }
+
+        // When
+        String html = html("topic", "orders");
+
+        // Then
+        assertTrue(html.length() < PageFields.MAX_CHARS + 200_000, html.length() + " characters");
+        assertTrue(html.contains("The page was cut") && html.contains("(cut)") && html.contains("</html>"));
+    }
+
+    @Test
+    void shouldStopDecodingWhenItsTimeIsOver() {
+        ManualTime time = new ManualTime();
+        PageFields fields = new PageFields(SchemaDecoder.NONE, new Budget(time));
+        time.pass(1, TimeUnit.MINUTES);
+        assertEquals("cut", fields.text(new Message.Field(new byte[9], 9)).note());
+    }
+
+    @Test
+    void shouldRefuseToSearchForAVeryLongText() {
+        assertTrue(html("topic", "orders", "text", "a".repeat(501)).contains("at most 500 bytes"));
     }
 }
