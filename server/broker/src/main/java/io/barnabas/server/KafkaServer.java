@@ -3,6 +3,7 @@ package io.barnabas.server;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.record.RecordLimits;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.TopicAdmin;
@@ -144,6 +145,7 @@ public final class KafkaServer {
     }
 
     private TopicOverrides loadLogs(BrokerIdentity identity, int brokerId, String clusterId) throws IOException {
+        RecordLimits.protectHeap();
         TopicOverrides overrides = new TopicOverrides(
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());

@@ -347,8 +347,7 @@ public final class RecordBatch implements Iterable<Record> {
 
     /**
      * The records, decompressed one at a time. The iterator throws {@link InvalidRecordException} where the bytes do
-     * not parse, or are fewer or more than the header's count. It also throws at a record that unpacks to more than a sixteenth of
-     * the heap, or has more than a million headers.
+     * not parse, or are fewer or more than the header's count. It also throws at a record beyond the {@link RecordLimits}.
      */
     @Override
     public Iterator<Record> iterator() {

@@ -4,19 +4,28 @@ package io.barnabas.common.record;
  * The limits of the records that {@link RecordBatch#iterator} puts on the heap. {@code max.message.bytes} does not limit them: a
  * batch of 1 MB can unpack to gigabytes, and a header of two bytes becomes objects of about 80.
  */
-final class RecordLimits {
+public final class RecordLimits {
     /** A reader such as the log cleaner has several copies of a record at a time. */
     private static final int HEAP_SHARES = 16;
 
-    static final int MAX_BYTES = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
+    static final int MAX_BYTES_IN_BROKER =
+            (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
     static final int MAX_HEADERS = 1_000_000;
+
+    /** A client may use all of its heap for one record, as Apache's does. This is the size of the largest array. */
+    private static volatile int maxBytes = Integer.MAX_VALUE - 16;
 
     private RecordLimits() {}
 
+    /** From now on, a record may unpack to a sixteenth of the heap in this process. A broker calls it at its start. */
+    public static void protectHeap() {
+        maxBytes = MAX_BYTES_IN_BROKER;
+    }
+
     static void throwIfTooLarge(long unpackedBytes) {
-        if (unpackedBytes > MAX_BYTES) {
+        if (unpackedBytes > maxBytes) {
             throw new InvalidRecordException("Compressed data unpacks to " + unpackedBytes + " bytes. The limit is "
-                    + MAX_BYTES + " bytes, and it grows with the heap");
+                    + maxBytes + " bytes. A broker's limit grows with the heap");
         }
     }
 

@@ -29,7 +29,7 @@ class RecordLimitsTest {
     void shouldRefuseAHugeRecordBeforeItIsUnpacked() throws IOException {
         // Given the header of a batch, and a record that consists of its size
         ByteArrayOutput size = new ByteArrayOutput(5);
-        Varints.write(RecordLimits.MAX_BYTES + 1, size);
+        Varints.write(RecordLimits.MAX_BYTES_IN_BROKER + 1, size);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write(size.array(), 0, size.size());
@@ -42,7 +42,10 @@ class RecordLimitsTest {
                 .flip();
         batch.putInt(Long.BYTES, batch.limit() - RecordBatch.LOG_OVERHEAD);
 
-        // When, then
+        // When
+        RecordLimits.protectHeap();
+
+        // Then
         assertRefused("grows with the heap", new RecordBatch(batch, 0));
     }
 
