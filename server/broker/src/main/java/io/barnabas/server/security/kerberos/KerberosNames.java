@@ -15,12 +15,12 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class KerberosNames implements UnaryOperator<String> {
     private static final String KEY = "sasl.kerberos.principal.to.local.rules";
-    private static final Pattern PRINCIPAL = Pattern.compile("([^/@]*)(?:/([^/@]*))?(?:@([^/@]*))?");
+    private static final Pattern PRINCIPAL = Pattern.compile("([^/@]*)(?:/([^/@]*))?@([^/@]*)");
     /** RULE:[components:format](filter)s/pattern/replacement/g/L, of which only the first part is needed. */
     private static final Pattern RULE =
             Pattern.compile("RULE:\\[(\\d+):([^\\]]*)\\](?:\\(([^)]*)\\))?(?:s/([^/]*)/([^/]*)/(g)?)?/?([LU])?");
 
-    private static final Pattern PARAMETER = Pattern.compile("\\$(\\d)");
+    private static final Pattern PARAMETER = Pattern.compile("\\$(\\d*)");
 
     /** One rule. The format is null for DEFAULT. */
     private record Rule(
@@ -53,7 +53,16 @@ public final class KerberosNames implements UnaryOperator<String> {
             String name = base;
             if (pattern != null) {
                 Matcher matcher = pattern.matcher(base);
-                name = everywhere ? matcher.replaceAll(replacement) : matcher.replaceFirst(replacement);
+                try {
+                    name = everywhere ? matcher.replaceAll(replacement) : matcher.replaceFirst(replacement);
+                } catch (IndexOutOfBoundsException e) {
+                    throw new IllegalArgumentException("A rule in " + KEY + " is wrong: " + e.getMessage(), e);
+                }
+            }
+            // Rules without a filter rely on this to keep out other realms.
+            if (name.contains("@") || name.contains("/")) {
+                throw new IllegalArgumentException(
+                        "A rule in " + KEY + " gives the name " + name + ", which still contains '@' or '/'");
             }
             return switch (letterCase) {
                 case "L" -> name.toLowerCase(Locale.ENGLISH);
@@ -103,15 +112,15 @@ public final class KerberosNames implements UnaryOperator<String> {
         }
     }
 
-    /** @throws IllegalArgumentException if the text is no principal, or no rule applies to it */
+    /** @throws IllegalArgumentException if the text is no principal, or the rules give it no valid name */
     @Override
     public String apply(String principal) {
+        if (!principal.contains("@")) {
+            return principal;
+        }
         Matcher parts = PRINCIPAL.matcher(principal);
         if (!parts.matches()) {
             throw new IllegalArgumentException("Malformed Kerberos name: " + principal);
-        }
-        if (parts.group(3) == null) {
-            return parts.group(1);
         }
         String[] parameters = parts.group(2) == null
                 ? new String[] {parts.group(3), parts.group(1)}

@@ -16,7 +16,7 @@ import java.util.regex.PatternSyntaxException;
 public final class CertificateNames implements UnaryOperator<String> {
     private static final String KEY = "ssl.principal.mapping.rules";
     private static final Pattern RULE = Pattern.compile("RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?)");
-    private static final Pattern GROUP = Pattern.compile("\\$(\\d+)");
+    private static final Pattern GROUP = Pattern.compile("\\$(\\d)");
 
     /** One rule. The pattern is null for DEFAULT. */
     private record Rule(Pattern pattern, String replacement, String letterCase) {}
@@ -34,8 +34,6 @@ public final class CertificateNames implements UnaryOperator<String> {
             } else if (rule.lookingAt()) {
                 rules.add(new Rule(compile(rule.group(1), text), rule.group(2), rule.group(3)));
                 rest = rest.substring(rule.end());
-            } else {
-                throw invalid(text);
             }
             rest = rest.trim();
             if (rest.startsWith(",")) {
@@ -59,7 +57,7 @@ public final class CertificateNames implements UnaryOperator<String> {
                 KEY, text, "rules are DEFAULT or RULE:pattern/replacement/, with L or U at the end");
     }
 
-    /** @throws IllegalArgumentException if no rule matches */
+    /** @throws IllegalArgumentException if no rule matches, or its replacement cannot be used */
     @Override
     public String apply(String distinguishedName) {
         for (Rule rule : rules) {
@@ -68,7 +66,7 @@ public final class CertificateNames implements UnaryOperator<String> {
             }
             Matcher matcher = rule.pattern().matcher(distinguishedName);
             if (matcher.matches()) {
-                String name = matcher.replaceAll(withGroups(rule.replacement(), matcher.groupCount()));
+                String name = replace(matcher, rule.replacement());
                 return switch (rule.letterCase()) {
                     case "L" -> name.toLowerCase(Locale.ENGLISH);
                     case "U" -> name.toUpperCase(Locale.ENGLISH);
@@ -80,11 +78,21 @@ public final class CertificateNames implements UnaryOperator<String> {
                 "No rules apply to " + distinguishedName + ", rules " + rules.size() + " in " + KEY);
     }
 
-    /** References to groups that the pattern does not have are text. */
-    private static String withGroups(String replacement, int groups) {
-        return GROUP.matcher(replacement)
-                .replaceAll(reference -> Integer.parseInt(reference.group(1)) <= groups
-                        ? Matcher.quoteReplacement(reference.group())
-                        : Matcher.quoteReplacement("\\" + reference.group()));
+    private static String replace(Matcher matcher, String replacement) {
+        int groups = matcher.groupCount();
+        StringBuilder escaped = new StringBuilder(replacement);
+        Matcher reference = GROUP.matcher(replacement);
+        while (groups > 0 && reference.find()) {
+            if (Integer.parseInt(reference.group(1)) > groups) {
+                // A reference to a missing group is text. The position does not count earlier insertions, so a second
+                // such reference refuses the client. Apache's brokers refuse it too.
+                escaped.insert(reference.start(), '\\');
+            }
+        }
+        try {
+            return matcher.replaceAll(escaped.toString());
+        } catch (IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException("A rule in " + KEY + " is wrong: " + e.getMessage(), e);
+        }
     }
 }
