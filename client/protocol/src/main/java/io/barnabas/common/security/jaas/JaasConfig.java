@@ -50,12 +50,17 @@ public final class JaasConfig {
     /**
      * The entry for one login module in a section that can have several, as a broker's section has.
      *
-     * @throws ConfigException if the file cannot be read or has another format
+     * @throws ConfigException if the file cannot be read or has another format, or the section repeats this module
      */
     public static Optional<JaasEntry> section(String name, String loginModule) {
-        return entries(name).stream()
+        List<JaasEntry> entries = entries(name).stream()
                 .filter(entry -> entry.loginModule().equals(loginModule))
-                .findFirst();
+                .toList();
+        if (entries.size() > 1) {
+            throw new ConfigException("The JAAS section " + name + " has " + loginModule
+                    + " more than once. Put all its options into one entry.");
+        }
+        return entries.stream().findFirst();
     }
 
     /**

@@ -4,31 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Durations;
 import io.barnabas.common.Time;
-import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
-import io.barnabas.common.security.tls.TlsConfig;
-import io.barnabas.common.security.tls.TlsContext;
-import io.barnabas.common.security.tls.TlsKeys;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
-import javax.net.ssl.SSLSocketFactory;
 
 /** Chooses the source of tokens from a client's settings. */
 final class TokenSources {
     private static final String URL_SETTING = "sasl.oauthbearer.token.endpoint.url";
-    /** The system property with the only URLs that may be used, separated by commas. */
-    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-
-    private static final String SSL_PREFIX = "ssl.";
     private static final int DEFAULT_TIMEOUT_MS = 10_000;
 
     private TokenSources() {}
@@ -50,11 +39,7 @@ final class TokenSources {
     }
 
     private static URL checked(String url) {
-        String allowed = System.getProperty(ALLOWED_URLS);
-        if (allowed != null
-                && Arrays.stream(allowed.split(",")).map(String::trim).noneMatch(url::equals)) {
-            throw new ConfigException(URL_SETTING + "=" + url + " is not in -D" + ALLOWED_URLS);
-        }
+        IdentityProvider.throwIfNotAllowed(URL_SETTING, url);
         try {
             return new URL(url);
         } catch (MalformedURLException e) {
@@ -70,7 +55,11 @@ final class TokenSources {
                 return () -> Files.readString(file).trim();
             case "http", "https":
                 return new TokenEndpoint(
-                        url, authorization(entry, settings), body(entry), sockets(entry), limits(settings));
+                        url,
+                        authorization(entry, settings),
+                        body(entry),
+                        IdentityProvider.sockets(entry),
+                        limits(settings));
             default:
                 throw ConfigException.invalidValue(URL_SETTING, url, "it starts with http:, https: or file:");
         }
@@ -89,17 +78,6 @@ final class TokenSources {
         String scope = entry.option("scope");
         String grant = "grant_type=client_credentials";
         return scope == null || scope.isBlank() ? grant : grant + "&scope=" + URLEncoder.encode(scope.trim(), UTF_8);
-    }
-
-    /** The {@code ssl.*} options of the entry are for this server. Those of the client are for brokers. */
-    private static SSLSocketFactory sockets(JaasEntry entry) {
-        Map<String, String> options = new HashMap<>(entry.options());
-        options.keySet().removeIf(option -> !option.startsWith(SSL_PREFIX));
-        return options.isEmpty()
-                ? null
-                : TlsContext.forClient(
-                                TlsConfig.of(ConfigDef.of(TlsKeys.ofClients()).parse(options)))
-                        .socketFactory();
     }
 
     private static TokenEndpoint.Limits limits(Map<String, Object> settings) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.security.Key;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocketFactory;
 import org.jose4j.http.Get;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.JsonWebSignature;
@@ -31,6 +32,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderKeys.class);
 
     private final String url;
+    private final SSLSocketFactory sockets;
     private final long refreshMs;
     private final Time time;
     private volatile VerificationKeyResolver known = new JwksVerificationKeyResolver(List.of());
@@ -41,9 +43,13 @@ final class ProviderKeys implements VerificationKeyResolver {
 
     private record Fetch(Thread thread, long startedNs) {}
 
-    /** @param refreshMs the age at which the keys are fetched again */
-    ProviderKeys(String url, long refreshMs, Time time) {
+    /**
+     * @param sockets null for the JDK's trusted certificates
+     * @param refreshMs the age at which the keys are fetched again
+     */
+    ProviderKeys(String url, SSLSocketFactory sockets, long refreshMs, Time time) {
         this.url = url;
+        this.sockets = sockets;
         this.refreshMs = refreshMs;
         this.time = time;
         this.endedNs = time.nanoseconds();
@@ -84,7 +90,9 @@ final class ProviderKeys implements VerificationKeyResolver {
 
     private void fetch() {
         try {
-            String json = new Get().get(url).getBody();
+            Get request = new Get();
+            request.setSslSocketFactory(sockets);
+            String json = request.get(url).getBody();
             known = new JwksVerificationKeyResolver(new JsonWebKeySet(json).getJsonWebKeys());
             failed = false;
         } catch (IOException | JoseException | RuntimeException e) {

@@ -3,12 +3,14 @@ package io.barnabas.server.security.oauth;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import javax.net.ssl.SSLSocketFactory;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -39,13 +41,14 @@ public final class SignedTokenValidator implements TokenValidator {
 
     /**
      * @param settings the {@code sasl.*} settings of the listener and mechanism
+     * @param sockets for the connection to the provider; null for the JDK's trusted certificates
      * @throws ConfigException if the keys cannot be found there
      */
-    public SignedTokenValidator(Map<String, Object> settings) {
+    public SignedTokenValidator(Map<String, Object> settings, SSLSocketFactory sockets) {
         this.subjectClaim = (String) settings.get("sasl.oauthbearer.sub.claim.name");
         this.scopeClaim = (String) settings.get("sasl.oauthbearer.scope.claim.name");
         JwtConsumerBuilder builder = new JwtConsumerBuilder()
-                .setVerificationKeyResolver(keys(settings))
+                .setVerificationKeyResolver(keys(settings, sockets))
                 .setJwsAlgorithmConstraints(new AlgorithmConstraints(
                         ConstraintType.PERMIT,
                         AlgorithmIdentifiers.RSA_USING_SHA256,
@@ -73,8 +76,9 @@ public final class SignedTokenValidator implements TokenValidator {
         this.consumer = builder.build();
     }
 
-    private static VerificationKeyResolver keys(Map<String, Object> settings) {
+    private static VerificationKeyResolver keys(Map<String, Object> settings, SSLSocketFactory sockets) {
         String url = (String) settings.get(URL_KEY);
+        IdentityProvider.throwIfNotAllowed(URL_KEY, url);
         URI uri;
         try {
             uri = URI.create(url);
@@ -89,7 +93,8 @@ public final class SignedTokenValidator implements TokenValidator {
                 throw ConfigException.invalidValue(URL_KEY, url, "the file has no JSON Web Key Set: " + e.getMessage());
             }
         }
-        return new ProviderKeys(url, (Long) settings.get("sasl.oauthbearer.jwks.endpoint.refresh.ms"), Time.SYSTEM);
+        return new ProviderKeys(
+                url, sockets, (Long) settings.get("sasl.oauthbearer.jwks.endpoint.refresh.ms"), Time.SYSTEM);
     }
 
     @Override

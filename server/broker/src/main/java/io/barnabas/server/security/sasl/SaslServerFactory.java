@@ -3,7 +3,9 @@ package io.barnabas.server.security.sasl;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SaslLogins;
+import io.barnabas.common.security.jaas.JaasEntry;
 import io.barnabas.common.security.kerberos.KerberosSubjects;
+import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.common.security.scram.ScramServer;
 import io.barnabas.common.security.scram.ScramServer.Account;
@@ -20,6 +22,7 @@ import io.barnabas.server.security.sasl.SaslServers.Mechanism;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javax.security.auth.login.LoginException;
 
@@ -111,9 +114,12 @@ public final class SaslServerFactory {
     private Mechanism oauthBearer() {
         String name = "OAUTHBEARER";
         Map<String, Object> sasl = settings.sasl(name);
+        Optional<JaasEntry> entry = logins.entry(name);
+        entry.ifPresent(SaslServerFactory::throwIfUnsecuredValidator);
         TokenValidator validator;
         if (sasl.get(JWKS_URL) != null) {
-            validator = new SignedTokenValidator(sasl);
+            validator = new SignedTokenValidator(
+                    sasl, entry.map(IdentityProvider::sockets).orElse(null));
         } else if (settings.allowsUnsignedTokens()) {
             validator = new UnsecuredTokenValidator(Time.SYSTEM);
         } else {
@@ -122,5 +128,14 @@ public final class SaslServerFactory {
                     + "=true accepts tokens without a signature: everybody can log in as any user then.");
         }
         return mechanism(name, () -> new OAuthBearerServer(validator), true, UnaryOperator.identity());
+    }
+
+    /** With these options, Apache's broker demands a scope or reads another claim of tokens without a signature. */
+    private static void throwIfUnsecuredValidator(JaasEntry entry) {
+        for (String option : entry.options().keySet()) {
+            if (option.startsWith("unsecuredValidator")) {
+                throw new ConfigException("The JAAS option " + option + " is not supported. Remove it.");
+            }
+        }
     }
 }

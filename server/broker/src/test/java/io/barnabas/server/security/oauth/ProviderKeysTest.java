@@ -46,7 +46,7 @@ class ProviderKeysTest {
             exchange.close();
         });
         provider.start();
-        keys = new ProviderKeys("http://127.0.0.1:" + provider.getAddress().getPort(), REFRESH_MS, time);
+        keys = new ProviderKeys("http://127.0.0.1:" + provider.getAddress().getPort(), null, REFRESH_MS, time);
         publish("first");
         assertTrue(isKnown("first"));
         requests.acquire();

@@ -24,6 +24,7 @@ class BrokerLoginsTest {
     void writeFile(@TempDir Path folder) throws IOException {
         String sections = "KafkaServer { " + PLAIN + "common; };"
                 + " internal.KafkaServer { " + PLAIN + "own; };"
+                + " twice.KafkaServer { " + PLAIN + "first; " + PLAIN + "second; };"
                 + " external.KafkaServer { com.example.Directory required; };";
         Path file = Files.writeString(folder.resolve("jaas.conf"), sections);
         System.setProperty(JaasConfig.FILE_PROPERTY, file.toString());
@@ -44,6 +45,12 @@ class BrokerLoginsTest {
         assertEquals("setting", source("INTERNAL", "listener.name.internal.plain.sasl.jaas.config"));
         assertEquals("own", source("INTERNAL", "sasl.jaas.config"));
         assertEquals("common", source("OTHER", "sasl.jaas.config"));
+    }
+
+    @Test
+    void shouldNotIgnoreASecondEntryOfAModule() {
+        ConfigException refusal = assertThrows(ConfigException.class, () -> source("TWICE", "sasl.jaas.config"));
+        assertTrue(refusal.getMessage().contains("more than once"), refusal.getMessage());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
@@ -17,16 +19,22 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.sasl.SaslClientAuthenticator;
+import io.barnabas.common.security.tls.TestCertificates;
+import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.RsaJsonWebKey;
@@ -37,11 +45,14 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.keys.HmacKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client's and the broker's side of each mechanism that depends on others: OAUTHBEARER and GSSAPI. */
 class LoginsTest {
     private static final String LISTENER = "SASL_PLAINTEXT";
     private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;";
+    private static final String REMOTE_KEYS = "sasl.oauthbearer.jwks.endpoint.url=https://127.0.0.1/keys";
 
     @TempDir
     Path folder;
@@ -188,6 +199,66 @@ class LoginsTest {
         // When, then
         assertEquals("User:alice", logInWith(token, server("OAUTHBEARER", OAUTH, keys, issuer + "provider")));
         assertThrows(ApiException.class, () -> logInWith(token, server("OAUTHBEARER", OAUTH, keys, issuer + "other")));
+    }
+
+    @Test
+    void shouldFetchKeysWithTheTrustStoreInTheJaasOptions() throws Exception {
+        // Given a provider with a private CA
+        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
+        key.setKeyId("key");
+        TestCertificates authority = new TestCertificates(folder).issue("provider", "CN=provider", "127.0.0.1");
+        HttpsServer provider = provider(authority.keyStore("provider", Format.PKCS12), new JsonWebKeySet(key).toJson());
+        try {
+            String keys = "sasl.oauthbearer.jwks.endpoint.url=https://127.0.0.1:"
+                    + provider.getAddress().getPort();
+            String trusting = OAUTH.replace(
+                    ";",
+                    " ssl.truststore.type=PEM ssl.truststore.location='" + authority.trustStore(Format.PEM) + "';");
+            String token = token(key, null, 10);
+            // When, then
+            assertEquals("User:alice", logInWith(token, server("OAUTHBEARER", trusting, keys)));
+            assertThrows(ApiException.class, () -> logInWith(token, server("OAUTHBEARER", OAUTH, keys)));
+        } finally {
+            provider.stop(0);
+        }
+    }
+
+    private static HttpsServer provider(Path keyStore, String keys) throws Exception {
+        char[] password = TestCertificates.PASSWORD.toCharArray();
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(managers.getKeyManagers(), null, null);
+        HttpsServer provider = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        provider.setHttpsConfigurator(new HttpsConfigurator(tls));
+        provider.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(keys.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        provider.start();
+        return provider;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unsecuredValidatorRequiredScope", "ssl.cipher.suites", "ssl.trustore.location"})
+    void shouldRefuseAJaasOptionThatWouldProtectNothing(String option) {
+        String jaas = OAUTH.replace(";", " " + option + "=x;");
+        ConfigException refusal = assertThrows(ConfigException.class, () -> server("OAUTHBEARER", jaas, REMOTE_KEYS));
+        assertTrue(refusal.getMessage().contains(option), refusal.getMessage());
+    }
+
+    @Test
+    void shouldFetchKeysOnlyFromAnAllowedUrl() {
+        String property = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+        System.setProperty(property, "https://127.0.0.1/other");
+        try {
+            ConfigException refusal =
+                    assertThrows(ConfigException.class, () -> server("OAUTHBEARER", OAUTH, REMOTE_KEYS));
+            assertTrue(refusal.getMessage().contains(property), refusal.getMessage());
+        } finally {
+            System.clearProperty(property);
+        }
     }
 
     @Test

@@ -1,0 +1,56 @@
+package io.barnabas.common.security.oauthbearer;
+
+import io.barnabas.common.config.ConfigDef;
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.tls.TlsConfig;
+import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.common.security.tls.TlsKeys;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLSocketFactory;
+
+/** Rules for connections to an OAuth provider (KIP-768). Clients fetch tokens there, and brokers fetch keys. */
+public final class IdentityProvider {
+    /** The system property with the only URLs that may be used, separated by commas. */
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+
+    /** The JDK's HTTP client does not take these from a socket factory. */
+    private static final Set<String> WITHOUT_EFFECT =
+            Set.of("ssl.cipher.suites", "ssl.enabled.protocols", "ssl.engine.factory.class");
+
+    private IdentityProvider() {}
+
+    /** @throws ConfigException if the JVM has a list of allowed URLs without this one */
+    public static void throwIfNotAllowed(String setting, String url) {
+        String allowed = System.getProperty(ALLOWED_URLS);
+        if (allowed != null
+                && Arrays.stream(allowed.split(",")).map(String::trim).noneMatch(url::equals)) {
+            throw new ConfigException(setting + " is not in -D" + ALLOWED_URLS);
+        }
+    }
+
+    /**
+     * Sockets with the {@code ssl.*} options of a login entry. The {@code ssl.*} settings beside it are for brokers.
+     *
+     * @return null without such options: the JDK's trusted certificates apply
+     * @throws ConfigException if an option would have no effect, or its file cannot be used
+     */
+    public static SSLSocketFactory sockets(JaasEntry entry) {
+        Map<String, String> options = new HashMap<>(entry.options());
+        options.keySet().removeIf(option -> !option.startsWith("ssl."));
+        if (options.isEmpty()) {
+            return null;
+        }
+        ConfigDef keys = ConfigDef.of(TlsKeys.ofClients());
+        for (String option : options.keySet()) {
+            if (!keys.names().contains(option) || WITHOUT_EFFECT.contains(option)) {
+                throw new ConfigException("The JAAS option " + option + " has no effect on connections to the identity"
+                        + " provider. Remove it. -Dhttps.protocols and -Dhttps.cipherSuites restrict their TLS.");
+            }
+        }
+        return TlsContext.forClient(TlsConfig.of(keys.parse(options))).socketFactory();
+    }
+}
