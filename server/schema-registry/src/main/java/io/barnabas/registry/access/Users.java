@@ -40,6 +40,13 @@ public final class Users {
             throw new ConfigException("The section " + realm + " of the login configuration must have the module"
                     + " org.eclipse.jetty.jaas.spi." + FILE_MODULE + ". Others are not supported.");
         }
+        // With these options, Jetty notices that a user is removed.
+        for (String option : List.of("hotReload", "refreshInterval")) {
+            if (!entry.options().getOrDefault(option, "0").matches("0|false")) {
+                throw new ConfigException("The JAAS option " + option + " is not supported. Remove it, and restart the"
+                        + " registry after each change of its users.");
+            }
+        }
         return new Users(Path.of(entry.required("file")), roles);
     }
 

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The settings of a registry, read and checked. */
@@ -26,6 +27,12 @@ public final class RegistryConfig {
     private static final String LOCAL = "127.0.0.1";
     private static final String PROTOCOL = RegistryKeys.STORE + ClientConfigs.SECURITY_PROTOCOL;
     private static final int ZOOKEEPER_TIMEOUT_MS = 6_000;
+    private static final String ENGINE = "ssl.engine.factory.class";
+
+    /** Settings of Confluent's registry that add authentication, authorization, TLS, limits or protections for browsers. */
+    private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths).*"
+            + "(auth|ssl|secur|initializor|extension|public\\.key|listener\\.|\\.limit|dos\\.filter"
+            + "|csrf|sni\\.|hsts|nosniff|http\\.headers|reject\\.)");
 
     private final Map<String, String> settings;
     private final Map<String, Object> values;
@@ -41,7 +48,8 @@ public final class RegistryConfig {
         for (String name : settings.keySet()) {
             boolean isOfClient = name.startsWith(RegistryKeys.STORE)
                     && clientKeys.contains(name.substring(RegistryKeys.STORE.length()));
-            if (!keys.names().contains(name) && !isOfClient) {
+            if ((!keys.names().contains(name) && !isOfClient) || name.equals(ENGINE)) {
+                throwIfProtection(name, settings.get(name));
                 unknown.add(name);
             }
         }
@@ -50,6 +58,14 @@ public final class RegistryConfig {
             throw new ConfigException(
                     "This registry cannot run extensions of Confluent's. Remove " + RegistryKeys.EXTENSIONS
                             + ". For users and passwords, set " + RegistryKeys.AUTHENTICATION + "=BASIC.");
+        }
+    }
+
+    private static void throwIfProtection(String name, String value) {
+        if (PROTECTION.matcher(name).find() && !value.strip().matches("(?i)|false|none")) {
+            throw new ConfigException("This registry does not support " + name + ", and does not start without a"
+                    + " protection that is configured. Remove the setting. For users and passwords, set "
+                    + RegistryKeys.AUTHENTICATION + "=BASIC.");
         }
     }
 

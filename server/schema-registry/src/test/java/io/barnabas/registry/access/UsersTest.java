@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.jaas.JaasConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +28,21 @@ class UsersTest {
 
     private static String header(String text) {
         return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    @Test
+    void shouldRefuseTheOptionThatReloadsUsers() throws IOException {
+        Path users = Files.createFile(directory.resolve("users"));
+        String section = "Registry { a.PropertyFileLoginModule required hotReload=true file=\"" + users + "\"; };";
+        Path file = Files.writeString(directory.resolve("jaas.conf"), section);
+        System.setProperty(JaasConfig.FILE_PROPERTY, file.toString());
+        try {
+            String message = assertThrows(ConfigException.class, () -> Users.ofRealm("Registry", List.of("*")))
+                    .getMessage();
+            assertTrue(message.contains("hotReload"), message);
+        } finally {
+            System.clearProperty(JaasConfig.FILE_PROPERTY);
+        }
     }
 
     /** The users are those of the example in Confluent's and Jetty's documentation. */

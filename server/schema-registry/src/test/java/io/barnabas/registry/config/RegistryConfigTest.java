@@ -98,6 +98,22 @@ class RegistryConfigTest {
     }
 
     @Test
+    void shouldRefuseUnknownSettingsThatProtectSomething() {
+        for (String name : List.of(
+                "rest.servlet.initializor.classes",
+                "confluent.schema.registry.authorizer.class",
+                "listener.name.external.ssl.client.authentication",
+                "ssl.engine.factory.class",
+                "kafkastore.security.protocoll",
+                "csrf.prevention.enable",
+                "dos.filter.enabled")) {
+            ConfigException failure = assertThrows(ConfigException.class, () -> config(name, "true"), name);
+            assertTrue(failure.getMessage().contains(name), failure.getMessage());
+            assertEquals(Set.of(name), config(name, "false").unknown());
+        }
+    }
+
+    @Test
     void shouldRefuseExtensions() {
         ConfigException failure = assertThrows(ConfigException.class, () -> config("resource.extension.class", "a.B"));
         assertTrue(failure.getMessage().contains("extensions"), failure.getMessage());
