@@ -4,21 +4,20 @@ import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Users and certificates from the variables of bitnami/kafka. The other images take Kafka's own settings for these. */
 final class BitnamiSecurity {
-    private static final String LIST = "[;,\\s]+";
+    private static final String MODULES = "org.apache.kafka.common.security.";
+    private static final String BROKER_PASSWORD = "KAFKA_INTER_BROKER_PASSWORD";
 
     private final Container container;
     private final Variables variables;
     private final Map<String, String> settings;
-    private final Map<String, String> users = new HashMap<>();
+    private final Map<String, String> scramUsers = new TreeMap<>();
 
     /** @param settings the broker's settings, which are completed */
     BitnamiSecurity(Container container, Variables variables, Map<String, String> settings) {
@@ -27,81 +26,82 @@ final class BitnamiSecurity {
         this.settings = settings;
     }
 
+    /** The folder in which the user mounts settings, a JAAS file and certificates. */
+    static String mountedFolder(Variables variables) {
+        return variables.get("KAFKA_MOUNTED_CONF_DIR", "/bitnami/kafka/config");
+    }
+
     void add() {
-        Map<String, String> protocols = new HashMap<>();
-        for (String entry :
-                settings.getOrDefault("listener.security.protocol.map", "").split(",")) {
-            String[] parts = entry.strip().split(":");
-            protocols.put(parts[0], parts[parts.length - 1]);
+        List<Listener> listeners = Listener.all(settings).stream()
+                .filter(listener -> !listener.isController())
+                .toList();
+        if (!variables.isOn("ALLOW_PLAINTEXT_LISTENER", true)
+                && listeners.stream().noneMatch(Listener::isProtected)) {
+            throw new TerseException("ALLOW_PLAINTEXT_LISTENER is off, but no listener uses TLS or SASL.");
         }
-        String controller = settings.getOrDefault("controller.listener.names", "CONTROLLER");
-        for (String listener : settings.getOrDefault("listeners", "").split(",")) {
-            String name = listener.strip().split(":")[0];
-            String protocol = protocols.getOrDefault(name, name);
-            if (name.equals(controller)) {
-                continue;
+        for (Listener listener : listeners) {
+            if (listener.usesTls()) {
+                addCertificates(listener);
             }
-            if (protocol.endsWith("SSL")) {
-                addCertificates();
-            }
-            if (protocol.startsWith("SASL")) {
-                addLogins(name);
+            if (listener.usesSasl()) {
+                settings.putIfAbsent("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+                for (String mechanism : settings.get("sasl.enabled.mechanisms").split("\\s*,\\s*")) {
+                    addLogins(listener, mechanism);
+                }
             }
         }
-        if (!users.isEmpty()) {
+        if (!scramUsers.isEmpty()) {
             StringBuilder lines = new StringBuilder();
-            users.forEach((user, password) ->
-                    lines.append(user).append('\t').append(password).append('\n'));
+            scramUsers.forEach((user, password) -> lines.append(user + "\t" + Container.escaped(password) + "\n"));
             container.write(ConfigureContainer.SCRAM_USERS, lines.toString());
         }
         addZooKeeperLogin();
     }
 
-    private void addLogins(String listener) {
-        settings.putIfAbsent("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
-        List<String> names = new ArrayList<>(
-                Arrays.asList(variables.get("KAFKA_CLIENT_USERS", "user").split(LIST)));
-        List<String> passwords = new ArrayList<>(
-                Arrays.asList(variables.get("KAFKA_CLIENT_PASSWORDS", "bitnami").split(LIST)));
-        if (names.size() != passwords.size()) {
-            throw new TerseException(
-                    "KAFKA_CLIENT_USERS and KAFKA_CLIENT_PASSWORDS must have the same number of entries.");
+    private void addLogins(Listener listener, String mechanism) {
+        String key = listener.key(mechanism + ".sasl.jaas.config");
+        // The setting would take the place of the user's file.
+        boolean needsSetting = !settings.containsKey(key) && !Jaas.hasUsersFile(container, variables);
+        boolean scram = mechanism.startsWith("SCRAM");
+        if (!scram && !(needsSetting && mechanism.equals("PLAIN"))) {
+            return;
         }
-        String own = "";
-        if (listener.equals(settings.getOrDefault("inter.broker.listener.name", "INTERNAL"))) {
-            names.add(variables.get("KAFKA_INTER_BROKER_USER", "user"));
-            passwords.add(variables.get("KAFKA_INTER_BROKER_PASSWORD", "bitnami"));
-            own = " username=\"" + names.get(names.size() - 1) + "\" password=\"" + passwords.get(names.size() - 1)
-                    + "\"";
-        }
-        StringBuilder plain =
-                new StringBuilder("org.apache.kafka.common.security.plain.PlainLoginModule required" + own);
-        for (int i = 0; i < names.size(); i++) {
-            plain.append(" user_")
-                    .append(names.get(i))
-                    .append("=\"")
-                    .append(passwords.get(i))
-                    .append('"');
-        }
-        for (String mechanism : settings.get("sasl.enabled.mechanisms").split("\\s*,\\s*")) {
-            boolean scram = mechanism.startsWith("SCRAM");
-            String login = scram
-                    ? "org.apache.kafka.common.security.scram.ScramLoginModule required" + own + ";"
-                    : plain + ";";
-            String key = "listener.name." + listener + "." + mechanism + ".sasl.jaas.config";
-            settings.putIfAbsent(key.toLowerCase(Locale.ROOT), login);
-            for (int i = 0; scram && i < names.size(); i++) {
-                users.put(names.get(i), passwords.get(i));
+        Map<String, String> users = Jaas.users(variables, "KAFKA_CLIENT", "user");
+        String options = "";
+        if (listener.name().equalsIgnoreCase(settings.getOrDefault("inter.broker.listener.name", "INTERNAL"))
+                && mechanism.equals(settings.get("sasl.mechanism.inter.broker.protocol"))) {
+            String password = variables.get(BROKER_PASSWORD, "");
+            if (!password.isEmpty()) {
+                String user = variables.get("KAFKA_INTER_BROKER_USER", "user");
+                users.put(user, password);
+                options = " " + Jaas.login(user, password);
+            } else if (needsSetting) {
+                throw noDefault(BROKER_PASSWORD, listener);
             }
+        }
+        if (scram) {
+            scramUsers.putAll(users);
+        } else if (users.isEmpty()) {
+            throw noDefault("KAFKA_CLIENT_PASSWORDS", listener);
+        }
+        if (needsSetting) {
+            String entry = scram
+                    ? "scram.ScramLoginModule required" + options
+                    : "plain.PlainLoginModule required" + options + Jaas.accounts(users, " ");
+            settings.put(key, Container.escaped(MODULES + entry + ";"));
         }
     }
 
-    private void addCertificates() {
-        String type = variables.get("KAFKA_TLS_TYPE", "JKS");
+    private static TerseException noDefault(String variable, Listener listener) {
+        return new TerseException(variable + " is not set, but the listener " + listener.name()
+                + " needs it. This image has no default password.");
+    }
+
+    private void addCertificates(Listener listener) {
+        String type = variables.get("KAFKA_TLS_TYPE", "JKS").toUpperCase(Locale.ROOT);
         String ending = type.toLowerCase(Locale.ROOT);
-        String folder = container.has("/bitnami/kafka/config/certs")
-                ? "/bitnami/kafka/config/certs"
-                : "/opt/bitnami/kafka/config/certs";
+        String mounted = mountedFolder(variables) + "/certs";
+        String folder = container.has(mounted) ? mounted : "/opt/bitnami/kafka/config/certs";
         Path certificates = container.path(folder);
         Path keystore = certificates.resolve("kafka.keystore." + ending);
         if (type.equals("PEM")) {
@@ -118,7 +118,11 @@ final class BitnamiSecurity {
                         certificates.resolve("kafka.truststore." + ending).toString()));
         settings.putIfAbsent("ssl.truststore.type", type);
         settings.putIfAbsent("ssl.client.auth", variables.get("KAFKA_TLS_CLIENT_AUTH", "required"));
-        String password = variables.get("KAFKA_CERTIFICATE_PASSWORD", "");
+        String clientAuth = variables.get("KAFKA_TLS_" + listener.name() + "_CLIENT_AUTH", "");
+        if (!clientAuth.isEmpty()) {
+            settings.putIfAbsent(listener.key("ssl.client.auth"), clientAuth);
+        }
+        String password = Container.escaped(variables.get("KAFKA_CERTIFICATE_PASSWORD", ""));
         if (!password.isEmpty()) {
             settings.putIfAbsent("ssl.key.password", password);
             if (!type.equals("PEM")) {
@@ -137,16 +141,22 @@ final class BitnamiSecurity {
     }
 
     private void addZooKeeperLogin() {
+        String protocol = variables.get("KAFKA_ZOOKEEPER_PROTOCOL", "").toUpperCase(Locale.ROOT);
+        if (!List.of("", "PLAINTEXT", "SASL").contains(protocol)) {
+            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=" + protocol + " is not supported. "
+                    + "For TLS, set KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE and the settings beside it instead.");
+        }
+        if (Jaas.hasUsersFile(container, variables)) {
+            return;
+        }
         String user = variables.get("KAFKA_ZOOKEEPER_USER", "");
         if (!user.isEmpty()) {
+            String login = Jaas.login(user, variables.get("KAFKA_ZOOKEEPER_PASSWORD", ""));
             container.write(
-                    ConfigureContainer.ZOOKEEPER_JAAS,
-                    "Client {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  username=\"" + user
-                            + "\" password=\"" + variables.get("KAFKA_ZOOKEEPER_PASSWORD", "") + "\";\n};\n");
-        }
-        if (variables.get("KAFKA_ZOOKEEPER_PROTOCOL", "").endsWith("SSL")) {
-            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=SSL is not supported. "
-                    + "Set KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE and the settings beside it instead.");
+                    Jaas.FILE,
+                    "Client {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  " + login + ";\n};\n");
+        } else if (protocol.equals("SASL")) {
+            throw new TerseException("KAFKA_ZOOKEEPER_PROTOCOL=SASL needs KAFKA_ZOOKEEPER_USER.");
         }
     }
 }

@@ -2,11 +2,12 @@ package io.barnabas.tools.container;
 
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.StringReader;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -28,7 +29,7 @@ final class BrokerSettings {
     private static final Pattern NO_SETTING = Pattern.compile("OPTS|.*_(OPTS|COMMAND|FILENAME|CREDENTIALS|FILE)"
             + "|(CFG|JMX|LOG4J|TOOLS_LOG4J|KRAFT|CUB|TLS|SKIP|ZOOKEEPER_TLS)_.*"
             + "|CLIENT_(USERS?|PASSWORDS?|LISTENER_NAME|SASL_MECHANISM)"
-            + "|(INTER_BROKER|CONTROLLER|ZOOKEEPER)_(USER|PASSWORD)|ZOOKEEPER_PROTOCOL"
+            + "|((INTER_)?BROKER|CONTROLLER|ZOOKEEPER)_(USER|PASSWORD)|ZOOKEEPER_PROTOCOL"
             + "|HOME|VERSION|DEBUG|CLUSTER_ID|ENABLE_KRAFT|CERTIFICATE_PASSWORD|CREATE_TOPICS|MOUNTED_CONF_DIR"
             + "|ZOOKEEPER_CLIENT_?CNXN_?SOCKET");
 
@@ -46,9 +47,15 @@ final class BrokerSettings {
     }
 
     void write() throws IOException {
+        String mounted = BitnamiSecurity.mountedFolder(variables);
+        for (String folder : List.of("/opt/bitnami/kafka/config", mounted)) {
+            if (container.has(folder + "/kafka_jaas.conf")) {
+                container.write(Jaas.FILE, Files.readString(container.path(folder + "/kafka_jaas.conf")));
+            }
+        }
         read("/mnt/shared/config/server.properties");
         // With a file of its own, bitnami/kafka ignores the variables.
-        if (!read("/bitnami/kafka/config/server.properties")) {
+        if (!read(mounted + "/server.properties")) {
             readVariables();
         }
         settings.putIfAbsent("log.dirs", settings.getOrDefault("log.dir", dataFolder()));
@@ -71,8 +78,10 @@ final class BrokerSettings {
             return false;
         }
         Properties file = new Properties();
-        file.load(new StringReader(Files.readString(container.path(path)).replace("\\", "\\\\")));
-        file.stringPropertyNames().forEach(name -> settings.put(name, file.getProperty(name)));
+        try (InputStream text = Files.newInputStream(container.path(path))) {
+            file.load(text);
+        }
+        file.stringPropertyNames().forEach(name -> settings.put(name, Container.escaped(file.getProperty(name))));
         return true;
     }
 
@@ -143,7 +152,10 @@ final class BrokerSettings {
         String file = variables.get(variable);
         if (file != null) {
             try {
-                settings.put(setting, Files.readString(secrets.resolve(file)).strip());
+                settings.put(
+                        setting,
+                        Container.escaped(
+                                Files.readString(secrets.resolve(file)).strip()));
             } catch (IOException e) {
                 throw new TerseException(
                         variable + " is " + file + ", but " + secrets.resolve(file) + " cannot be read.");
@@ -159,8 +171,9 @@ final class BrokerSettings {
         String controllers = settings.getOrDefault(
                 "controller.quorum.voters",
                 settings.getOrDefault("controller.quorum.bootstrap.servers", node + "@localhost:2181"));
-        KRaftQuorum quorum =
-                new KRaftQuorum(controllers, roles.contains("controller"), node, variables.get("HOSTNAME", ""));
+        String address = controllerAddress();
+        KRaftQuorum quorum = new KRaftQuorum(
+                controllers, roles.contains("controller"), node, variables.get("HOSTNAME", ""), address);
         if (quorum.own() > 0) {
             container.say("The settings describe KRaft. This container runs a ZooKeeper server instead, on port "
                     + quorum.ownPort() + ".");
@@ -180,6 +193,23 @@ final class BrokerSettings {
         settings.computeIfPresent(LISTENERS, (name, listeners) -> without(names, listeners));
         settings.computeIfPresent(ADVERTISED, (name, listeners) -> without(names, listeners));
         return roles.contains("broker");
+    }
+
+    /** The address for the ZooKeeper server that replaces a controller; empty for all addresses. */
+    private String controllerAddress() {
+        List<Listener> controllers =
+                Listener.all(settings).stream().filter(Listener::isController).toList();
+        for (Listener listener : controllers) {
+            if (listener.isProtected()) {
+                throw new TerseException("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP protects the controller listener "
+                        + listener.name() + " with " + listener.protocol() + ". The ZooKeeper server that replaces the"
+                        + " controller would be open. Run a secured ZooKeeper, and set KAFKA_ZOOKEEPER_CONNECT.");
+            }
+        }
+        // Without a list of controllers, no other node uses this server.
+        boolean alone = settings.keySet().stream()
+                .noneMatch(name -> name.matches("controller\\.quorum\\.(voters|bootstrap\\.servers)"));
+        return alone ? "127.0.0.1" : controllers.get(0).host();
     }
 
     private static String without(Set<String> names, String listeners) {

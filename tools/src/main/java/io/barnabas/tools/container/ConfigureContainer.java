@@ -15,11 +15,8 @@ import java.util.regex.Pattern;
  * {@code kafka.properties}, {@code zookeeper.properties}, {@code schema-registry.properties} or {@code connect.properties}.
  */
 public final class ConfigureContainer {
-    /** Users and passwords that must be in ZooKeeper before the broker starts: a user and its password per line. */
+    /** Users and passwords that must be in ZooKeeper before the broker starts: per line a user, a tab, and its escaped password. */
     static final String SCRAM_USERS = "scram-users";
-
-    /** Logins to ZooKeeper, for the option {@code java.security.auth.login.config}. */
-    static final String ZOOKEEPER_JAAS = "zookeeper_jaas.conf";
 
     private static final List<String> FILES = List.of(
             "kafka.properties",
@@ -27,9 +24,20 @@ public final class ConfigureContainer {
             "schema-registry.properties",
             "connect.properties",
             SCRAM_USERS,
-            ZOOKEEPER_JAAS);
+            Jaas.FILE);
 
     private static final Pattern NO_SETTING = Pattern.compile("(.*_)?OPTS|(JMX|LOG4J)_.*");
+
+    /** The variables of each role begin like this. */
+    private static final Map<String, String> PREFIXES = Map.of(
+            "broker",
+            "KAFKA",
+            "zookeeper",
+            "ZOO|ZOOKEEPER",
+            "schema-registry",
+            "SCHEMA_REGISTRY",
+            "connect",
+            "CONNECT");
 
     private final Path home;
     private final Container container;
@@ -66,7 +74,12 @@ public final class ConfigureContainer {
                     throw new TerseException("BARNABAS_ROLE is '" + role
                             + "'. It can be broker, zookeeper, schema-registry or connect.");
             }
+            variables.throwIfProtectionIsUnread(PREFIXES.get(role));
             writeLog4j();
+        } catch (TerseException e) {
+            // Scripts of users call "launch" without looking at the exit code of "configure".
+            FILES.forEach(container::delete);
+            throw e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -94,7 +107,8 @@ public final class ConfigureContainer {
 
     private void writeConnect() {
         Map<String, String> settings = variables.properties("CONNECT_", NO_SETTING);
-        settings.putIfAbsent("listeners", "http://0.0.0.0:" + settings.getOrDefault("rest.port", "8083"));
+        String host = settings.getOrDefault("rest.host.name", "0.0.0.0");
+        settings.putIfAbsent("listeners", "http://" + host + ":" + settings.getOrDefault("rest.port", "8083"));
         // The plugins of the image, beside those of the user.
         String own = home.resolve("libs/plugins") + "," + home.resolve("components/tables");
         settings.merge("plugin.path", own, (user, image) -> user + "," + image);

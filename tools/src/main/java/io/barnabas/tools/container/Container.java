@@ -45,6 +45,15 @@ record Container(Path root, Consumer<String> log) {
         write(name, text.toString());
     }
 
+    /** The form in which a properties file has exactly this value. */
+    static String escaped(String value) {
+        StringBuilder text = new StringBuilder();
+        for (char c : value.replace("\\", "\\\\").toCharArray()) {
+            text.append(c < ' ' || c > '~' ? String.format("\\u%04x", (int) c) : Character.toString(c));
+        }
+        return text.toString();
+    }
+
     /** Writes a file that only its owner can read, because it may have passwords. */
     void write(String name, String text) {
         Path file = path(CONFIGURATION).resolve(name);

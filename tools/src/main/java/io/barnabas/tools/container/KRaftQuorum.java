@@ -35,13 +35,16 @@ final class KRaftQuorum {
 
     private final List<Voter> voters;
     private final int own;
+    private final String address;
 
     /**
      * @param isController whether this node is one of them
      * @param node the id of this node
      * @param hostName identifies this node if the controllers have no ids
+     * @param address where this node's controller listens; empty for all addresses
      */
-    KRaftQuorum(String controllers, boolean isController, String node, String hostName) {
+    KRaftQuorum(String controllers, boolean isController, String node, String hostName, String address) {
+        this.address = address;
         // All containers must number the servers alike.
         voters = Arrays.stream(controllers.split(","))
                 .map(String::strip)
@@ -75,14 +78,19 @@ final class KRaftQuorum {
         return own;
     }
 
+    String ownAddress() {
+        return address;
+    }
+
     int ownPort() {
         return voters.get(own - 1).port();
     }
 
     /** The ZooKeeper connect string for the brokers. */
     String connect() {
+        String host = address.contains(":") ? "[" + address + "]" : address;
         return voters.size() == 1 && own > 0
-                ? "localhost:" + ownPort()
+                ? (host.isEmpty() ? "localhost" : host) + ":" + ownPort()
                 : voters.stream()
                         .map(voter -> voter.host() + ":" + voter.port())
                         .collect(Collectors.joining(","));

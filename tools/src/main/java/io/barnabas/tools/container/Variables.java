@@ -4,12 +4,15 @@ import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The environment variables of a container. */
+/** The environment variables of a container. It notes which were read, so that no protection is dropped silently. */
 final class Variables {
     /** Kubernetes describes every service to every container: KAFKA_PORT=tcp://10.0.0.1:9092 and similar ones. */
     private static final Pattern SERVICE_LINK =
@@ -19,7 +22,18 @@ final class Variables {
     private static final Pattern FILE_OF_VALUE =
             Pattern.compile("(KAFKA|ZOO|ZOOKEEPER|SCHEMA_REGISTRY|CONNECT)_\\w*(?<!_KEYSTORE|_TRUSTSTORE|_TRACE)_FILE");
 
+    private static final Pattern PROTECTION = Pattern.compile(
+            "SSL|TLS|SASL|JAAS|AUTH|ACL|USER|PASSWORD|SECUR|CREDENTIAL|(KEY|TRUST)STORE|FIPS|ZOOKEEPER_PROTOCOL");
+
+    /** These only tell the commands of the other images how to log in. */
+    private static final Pattern OF_COMMANDS =
+            Pattern.compile("KAFKA_CLIENT_SASL_MECHANISM|ZOOKEEPER_SASL_ENABLED|ZOO_CLIENT_(USER|PASSWORD)");
+
+    private static final Pattern ON = Pattern.compile("(?i)yes|true|1");
+    private static final Pattern OFF = Pattern.compile("(?i)no|false|0|");
+
     private final Map<String, String> values = new TreeMap<>();
+    private final Set<String> read = new HashSet<>();
 
     /** @throws TerseException if the file that a variable names cannot be read */
     Variables(Map<String, String> environment) {
@@ -45,11 +59,47 @@ final class Variables {
 
     /** Null if the variable is not set. */
     String get(String name) {
-        return values.get(name);
+        return get(name, null);
     }
 
     String get(String name, String otherwise) {
+        read.add(name);
         return values.getOrDefault(name, otherwise);
+    }
+
+    /** @throws TerseException if the value is neither yes, true or 1, nor their opposite */
+    boolean isOn(String name, boolean otherwise) {
+        String value = get(name, Boolean.toString(otherwise)).strip();
+        if (!ON.matcher(value).matches() && !OFF.matcher(value).matches()) {
+            throw new TerseException(name + " is '" + value + "'. It can be yes or no.");
+        }
+        return ON.matcher(value).matches();
+    }
+
+    /** Whether any variable passes an option that begins like this to the JVM. */
+    boolean hasJvmOption(String option) {
+        return values.values().stream().anyMatch(value -> value.contains(option));
+    }
+
+    /** Whether the name of a variable shows that it is about logins, permissions or encryption. */
+    static boolean protects(String name) {
+        return PROTECTION.matcher(name).find();
+    }
+
+    /**
+     * @param prefixes the pattern with which the variables of this container's server begin
+     * @throws TerseException if one of them protects something, and was not read
+     */
+    void throwIfProtectionIsUnread(String prefixes) {
+        List<String> names = values.keySet().stream()
+                .filter(name -> name.matches("(" + prefixes + ")_.*") && protects(name) && !read.contains(name))
+                .filter(name -> !OF_COMMANDS.matcher(name).matches())
+                .filter(name -> !values.get(name).matches(OFF + "|none|plaintext"))
+                .toList();
+        if (!names.isEmpty()) {
+            throw new TerseException(String.join(", ", names) + " would have no effect, so the container does not"
+                    + " start. Remove each, or set the protection up as docs/containers.md describes.");
+        }
     }
 
     /** Whether a variable with this pattern as its whole name is set. */
@@ -57,7 +107,7 @@ final class Variables {
         return values.keySet().stream().anyMatch(name -> name.matches(pattern));
     }
 
-    /** The variables whose names begin like this, without that beginning. */
+    /** The variables whose names begin like this, without that beginning. They do not count as read. */
     Map<String, String> startingWith(String prefix) {
         Map<String, String> found = new TreeMap<>();
         values.forEach((name, value) -> {
@@ -75,16 +125,16 @@ final class Variables {
      */
     Map<String, String> properties(String prefix, Pattern ignored) {
         Map<String, String> properties = new TreeMap<>();
-        startingWith(prefix).forEach((name, value) -> {
+        for (String name : startingWith(prefix).keySet()) {
             if (!ignored.matcher(name).matches()) {
                 String property = name.toLowerCase(Locale.ROOT)
                         .replace("___", "-")
                         .replace("__", "\0")
                         .replace('_', '.')
                         .replace('\0', '_');
-                properties.put(property, value);
+                properties.put(property, get(prefix + name));
             }
-        });
+        }
         return properties;
     }
 }

@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 final class ZooKeeperSettings {
     private static final String FILE = "zookeeper.properties";
     private static final String CLIENT_PORT = "clientPort";
+    private static final String REQUIRE_SASL = "sessionRequireClientSASLAuth";
+    private static final String PROVIDER = "AUTH_PROVIDER_";
 
     /** Variables whose properties do not follow from their names. */
     private static final Map<String, String> NAMES = Map.ofEntries(
@@ -31,21 +33,32 @@ final class ZooKeeperSettings {
             entry("AUTOPURGE_RETAIN_COUNT", "autopurge.snapRetainCount"),
             entry("AUTOPURGE_SNAPRETAINCOUNT", "autopurge.snapRetainCount"),
             entry("CLIENT_PORT_UNIFICATION", "client.portUnification"),
+            entry("ENFORCE_AUTH_ENABLED", "enforce.auth.enabled"),
+            entry("ENFORCE_AUTH_SCHEMES", "enforce.auth.schemes"),
+            entry("FIPS_MODE", "fips-mode"),
             entry("FSYNC_WARNING_THRESHOLDMS", "fsync.warningthresholdms"),
             entry("JUTE_MAX_BUFFER", "jute.maxbuffer"),
             entry("LISTEN_ALLIPS_ENABLED", "quorumListenOnAllIPs"),
             entry("QUORUM_LISTEN_ON_ALL_IPS", "quorumListenOnAllIPs"),
+            entry("SESSION_REQUIRE_CLIENT_SASL_AUTH", REQUIRE_SASL),
             entry("SKIP_ACL", "skipACL"),
             entry("SNAPCOUNT", "snapCount"),
             entry("SSL_CIPHER_SUITES", "ssl.ciphersuites"),
-            entry("SSL_QUORUM", "sslQuorum"));
+            entry("SSL_QUORUM", "sslQuorum"),
+            entry("SSL_QUORUM_CIPHER_SUITES", "ssl.quorum.ciphersuites"));
 
     private static final Pattern NO_SETTING =
             Pattern.compile("SERVERS|(SERVER|MY)_ID|(DATA|DATA_LOG|LOG|CONF)_DIR|CFG_.*|LOG4J_.*"
-                    + "|LOG_LEVEL|LOG_APPENDER|HEAP_SIZE|ENABLE_AUTH|(SERVER|CLIENT)_(USERS?|PASSWORDS?)|HC_TIMEOUT|FIPS_MODE"
+                    + "|LOG_LEVEL|LOG_APPENDER|HEAP_SIZE|ENABLE_AUTH|(SERVER|CLIENT)_(USERS?|PASSWORDS?)|HC_TIMEOUT"
                     + "|(ENABLE_)?PROMETHEUS_METRICS.*|(TLS|QUORUM|ENABLE_QUORUM)_.*");
 
-    private static final Pattern UNSUPPORTED = Pattern.compile("TLS_(CLIENT|QUORUM)_ENABLE|ENABLE_QUORUM_AUTH");
+    /** Protections whose properties follow from their names. ZooKeeper would ignore a property that is guessed wrongly. */
+    private static final Pattern KNOWN_PROTECTION = Pattern.compile(PROVIDER + ".+|SECURE_CLIENT_PORT(_ADDRESS)?"
+            + "|REQUIRE_CLIENT_AUTH_SCHEME|JAAS_LOGIN_RENEW|SSL_(QUORUM_)?((KEY|TRUST)STORE_(LOCATION|PASSWORD|TYPE)"
+            + "|CLIENT_AUTH|PROTOCOL|ENABLED_PROTOCOLS|HOSTNAME_VERIFICATION|CRL|OCSP)");
+
+    private static final List<String> UNSUPPORTED =
+            List.of("ZOO_TLS_CLIENT_ENABLE", "ZOO_TLS_QUORUM_ENABLE", "ZOO_ENABLE_QUORUM_AUTH");
 
     private final Container container;
     private final Variables variables;
@@ -58,15 +71,25 @@ final class ZooKeeperSettings {
 
     /** Writes the settings of a container that only runs ZooKeeper. */
     void write() throws IOException {
-        for (String mounted : List.of("/conf/zoo.cfg", "/opt/bitnami/zookeeper/conf/zoo.cfg")) {
+        for (String mounted :
+                List.of(variables.get("ZOO_CONF_DIR", "/conf") + "/zoo.cfg", "/opt/bitnami/zookeeper/conf/zoo.cfg")) {
             if (container.has(mounted)) {
                 container.write(FILE, Files.readString(container.path(mounted)));
                 return;
             }
         }
-        variables.startingWith("ZOOKEEPER_").forEach(this::add);
-        variables.startingWith("ZOO_").forEach(this::add);
-        variables.startingWith("ZOO_CFG_").forEach((name, value) -> settings.put(name.replace('_', '.'), value));
+        for (String variable : UNSUPPORTED) {
+            if (variables.isOn(variable, false)) {
+                throw new TerseException(
+                        variable + " is not supported. Mount a complete configuration as /conf/zoo.cfg instead.");
+            }
+        }
+        for (String prefix : List.of("ZOOKEEPER_", "ZOO_")) {
+            variables.startingWith(prefix).keySet().forEach(name -> add(prefix, name));
+        }
+        for (String name : variables.startingWith("ZOO_CFG_").keySet()) {
+            settings.put(name.replace('_', '.'), variables.get("ZOO_CFG_" + name));
+        }
         settings.remove("EXTRA");
         for (String extra : variables.get("ZOO_CFG_EXTRA", "").strip().split("\\s+")) {
             int equals = extra.indexOf('=');
@@ -78,9 +101,13 @@ final class ZooKeeperSettings {
         }
         addFolders();
         addServers();
-        settings.putIfAbsent(CLIENT_PORT, "2181");
-        if (variables.get("ZOO_ENABLE_AUTH", "no").equals("yes")) {
-            addUsers();
+        if (!settings.containsKey("secureClientPort")) {
+            settings.putIfAbsent(CLIENT_PORT, "2181");
+        }
+        if (variables.isOn("ZOO_ENABLE_AUTH", false)) {
+            requireLogins();
+        } else if (!variables.isOn("ALLOW_ANONYMOUS_LOGIN", true)) {
+            throw new TerseException("ALLOW_ANONYMOUS_LOGIN is off, but ZOO_ENABLE_AUTH is not on.");
         }
         finish();
     }
@@ -89,6 +116,10 @@ final class ZooKeeperSettings {
     void write(KRaftQuorum quorum, Path data) throws IOException {
         settings.put("dataDir", data.toString());
         settings.put(CLIENT_PORT, Integer.toString(quorum.ownPort()));
+        if (!quorum.ownAddress().isEmpty()) {
+            settings.put("clientPortAddress", quorum.ownAddress());
+            settings.put("quorumListenOnAllIPs", "false");
+        }
         if (quorum.servers().size() > 1) {
             quorum.servers().forEach((number, address) -> settings.put("server." + number, address));
             joinEnsemble(Integer.toString(quorum.own()));
@@ -96,14 +127,14 @@ final class ZooKeeperSettings {
         finish();
     }
 
-    private void add(String variable, String value) {
-        boolean yes = value.equals("yes");
-        if (UNSUPPORTED.matcher(variable).matches() && (yes || value.equals("true"))) {
-            throw new TerseException(
-                    "ZOO_" + variable + " is not supported. Mount a complete configuration as /conf/zoo.cfg instead.");
-        }
-        if (!NO_SETTING.matcher(variable).matches()) {
-            settings.put(property(variable), yes ? "true" : value.equals("no") ? "false" : value);
+    private void add(String prefix, String variable) {
+        boolean known = NAMES.containsKey(variable)
+                || KNOWN_PROTECTION.matcher(variable).matches();
+        if (known || !(NO_SETTING.matcher(variable).matches() || Variables.protects(variable))) {
+            String value = variables.get(prefix + variable);
+            settings.put(
+                    property(variable),
+                    value.equalsIgnoreCase("yes") ? "true" : value.equalsIgnoreCase("no") ? "false" : value);
         }
     }
 
@@ -111,6 +142,9 @@ final class ZooKeeperSettings {
         String known = NAMES.get(variable);
         if (known != null) {
             return known;
+        }
+        if (variable.startsWith(PROVIDER)) {
+            return "authProvider." + variable.substring(PROVIDER.length()).toLowerCase(Locale.ROOT);
         }
         String[] words = variable.toLowerCase(Locale.ROOT).split("_");
         if (words[0].equals("ssl") && variable.matches(".*_(KEY|TRUST)STORE_.*")) {
@@ -198,32 +232,26 @@ final class ZooKeeperSettings {
     }
 
     /** Users of bitnami/zookeeper. */
-    private void addUsers() {
-        String[] users = variables.get("ZOO_SERVER_USERS", "").split("[;,\\s]+");
-        String[] passwords = variables.get("ZOO_SERVER_PASSWORDS", "").split("[;,\\s]+");
-        if (users.length != passwords.length) {
-            throw new TerseException("ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS must have the same number of entries.");
+    private void requireLogins() {
+        if (!Jaas.hasUsersFile(container, variables)) {
+            Map<String, String> users = Jaas.users(variables, "ZOO_SERVER", "");
+            if (users.isEmpty()) {
+                throw new TerseException("ZOO_ENABLE_AUTH needs ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS.");
+            }
+            container.write(
+                    Jaas.FILE,
+                    "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required"
+                            + Jaas.accounts(users, "\n  ") + ";\n};\n");
         }
-        StringBuilder jaas =
-                new StringBuilder("Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required");
-        for (int i = 0; i < users.length; i++) {
-            jaas.append("\n  user_")
-                    .append(users[i])
-                    .append("=\"")
-                    .append(passwords[i])
-                    .append('"');
-        }
-        container.write(
-                ConfigureContainer.ZOOKEEPER_JAAS, jaas.append(";\n};\n").toString());
         settings.put("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
-        settings.put("sessionRequireClientSASLAuth", "true");
+        settings.put(REQUIRE_SASL, "true");
     }
 
     private void finish() {
         settings.putIfAbsent("admin.enableServer", "false");
         settings.putIfAbsent("maxClientCnxns", "0");
         settings.putIfAbsent("autopurge.purgeInterval", "24");
-        if (variables.startingWith("").values().stream().noneMatch(value -> value.contains("-Dzookeeper.4lw."))) {
+        if (!variables.hasJvmOption("-Dzookeeper.4lw.")) {
             // Health checks ask "ruok". A setting would replace what the options of the JVM allow.
             settings.putIfAbsent("4lw.commands.whitelist", "srvr,ruok,mntr");
         }

@@ -1,6 +1,7 @@
 package io.barnabas.tools.container;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the settings of containers whose variables are those of real compose files. A case is a text file: variables, files and
@@ -72,7 +74,7 @@ class ConfigureContainerTest {
             } else if (line.startsWith("file ")) {
                 String[] file = line.substring("file ".length()).split("=", 2);
                 Files.createDirectories(inContainer(file[0]).getParent());
-                Files.writeString(inContainer(file[0]), file[1]);
+                Files.writeString(inContainer(file[0]), file[1] + "\n");
             } else if (!line.startsWith("#")) {
                 String[] variable = line.split("=", 2);
                 variables.put(variable[0], variable[1]);
@@ -121,6 +123,35 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldJoinTheLinesOfASettingInAMountedFile() throws IOException {
+        // Given
+        Path mounted = inContainer("/conf/server.properties");
+        Files.createDirectories(mounted.getParent());
+        Files.writeString(mounted, "zookeeper.connect=zk:2181\nsuper.users=User:a;\\\n  User:b\n");
+
+        // When
+        configure(Map.of("KAFKA_MOUNTED_CONF_DIR", "/conf"));
+
+        // Then
+        assertTrue(written().contains("super.users=User:a;User:b\n"), written());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "true", "YES", "1"})
+    void shouldRequireLoginsAtZooKeeperForEveryFormOfYes(String yes) throws IOException {
+        configure(Map.of("ZOO_ENABLE_AUTH", yes, "ZOO_SERVER_USERS", "kafka", "ZOO_SERVER_PASSWORDS", "secret"));
+
+        assertTrue(written().contains("sessionRequireClientSASLAuth=true\n"), written());
+    }
+
+    @Test
+    void shouldOpenTheRestPortOfConnectOnlyOnItsHost() throws IOException {
+        configure(Map.of("CONNECT_BOOTSTRAP_SERVERS", "broker:9092", "CONNECT_REST_HOST_NAME", "127.0.0.1"));
+
+        assertTrue(written().contains("listeners=http://127.0.0.1:8083\n"), written());
+    }
+
+    @Test
     void shouldHideSettingsFromOtherUsers() throws IOException {
         // When
         configure(Map.of("KAFKA_ZOOKEEPER_CONNECT", "zookeeper:2181"));
@@ -145,6 +176,57 @@ class ConfigureContainerTest {
                     BARNABAS_ROLE=kafka                                              ; BARNABAS_ROLE is 'kafka'
                     """)
     void shouldSayWhichVariableIsWrong(String variables, String message) {
+        assertRefused(variables, message);
+    }
+
+    /** Each case is refused with the name of its first variable. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_CLIENT_USERS=ann KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092",
+                "KAFKA_CLIENT_PASSWORDS= KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092",
+                "KAFKA_INTER_BROKER_PASSWORD= KAFKA_CLIENT_PASSWORDS=x KAFKA_CFG_LISTENERS=INTERNAL://:9092"
+                        + " KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:SASL_PLAINTEXT"
+                        + " KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512",
+                "KAFKA_CLIENT_PASSWORDS=x KAFKA_CFG_LISTENERS=PLAINTEXT://:9092",
+                "KAFKA_CLIENT_USER=ann KAFKA_CLIENT_PASSWORDS=x KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092",
+                "KAFKA_BROKER_PASSWORD=x KAFKA_CFG_BROKER_ID=1",
+                "KAFKA_CONTROLLER_PASSWORD=x KAFKA_CFG_NODE_ID=1",
+                "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:SASL_PLAINTEXT KAFKA_LISTENERS=CONTROLLER://127.0.0.1:1",
+                "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=c:ssl KAFKA_CONTROLLER_LISTENER_NAMES=C KAFKA_PROCESS_ROLES=broker",
+                "KAFKA_TLS_CLIENT_AUTH=required KAFKA_LISTENERS=SSL://:9092",
+                "KAFKA_CFG_TLS_CLIENT_AUTH=required KAFKA_CFG_LISTENERS=SSL://:9092",
+                "KAFKA_ZOOKEEPER_SSL_TRUSTSTORE_FILENAME=trust.jks KAFKA_ZOOKEEPER_CONNECT=zk:2182",
+                "KAFKA_ZOOKEEPER_PROTOCOL=SSL KAFKA_ZOOKEEPER_CONNECT=zk:2182",
+                "KAFKA_ZOOKEEPER_PROTOCOL=SASL KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181",
+                "KAFKA_ZOOKEEPER_USER=a KAFKA_CFG_BROKER_ID=1 KAFKA_OPTS=-Djava.security.auth.login.config=/other",
+                "ALLOW_PLAINTEXT_LISTENER=no KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181",
+                "ALLOW_ANONYMOUS_LOGIN=no",
+                "ZOO_ENABLE_AUTH=on",
+                "ZOO_ENABLE_AUTH=yes",
+                "ZOO_SERVER_USERS=kafka",
+                "ZOO_ENABLE_QUORUM_AUTH=1",
+                "ZOOKEEPER_QUORUM_AUTH_ENABLE_SASL=true",
+                "ZOOKEEPER_SSL_CONTEXT_SUPPLIER_CLASS=a.B"
+            })
+    void shouldNotStartWithoutAProtection(String variables) {
+        assertRefused(variables, variables.split("=", 2)[0]);
+
+        assertFalse(Files.exists(inContainer("/etc/kafka/kafka.properties")), "Nothing can be launched");
+        assertFalse(Files.exists(inContainer("/etc/kafka/zookeeper.properties")), "Nothing can be launched");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/conf/zoo.cfg, ZOO_ENABLE_AUTH", "/bitnami/kafka/config/server.properties, KAFKA_CFG_ZOOKEEPER_SET_ACL"
+    })
+    void shouldNotStartIfAMountedFileHidesAProtection(String file, String variable) throws IOException {
+        Files.createDirectories(inContainer(file).getParent());
+        Files.createFile(inContainer(file));
+
+        assertRefused(variable + "=true", variable);
+    }
+
+    private void assertRefused(String variables, String message) {
         Map<String, String> environment = Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))
                 .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));

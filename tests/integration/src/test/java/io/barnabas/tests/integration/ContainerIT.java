@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +56,69 @@ class ContainerIT {
             assertTrue(Files.exists(data.resolve(".kafka_cleanshutdown")), container.transcript());
             assertTrue(Files.isDirectory(data.resolve(".zookeeper/version-2")), "ZooKeeper's data are on the volume");
         }
+    }
+
+    @Test
+    void shouldAdmitOnlyTheGivenUsersAndKeepTheirPasswordsOffCommandLines() throws IOException {
+        // Given a password that needs escapes, and a JVM that notes its arguments
+        String password = "s3cret\"]\\u";
+        Path java = Files.createDirectories(root.resolve("jdk/bin")).resolve("java");
+        Path commandLines = root.resolve("command-lines");
+        Files.writeString(
+                java,
+                "#!/bin/sh\necho \"$*\" >> '" + commandLines + "'\nexec '" + System.getProperty("java.home")
+                        + "/bin/java' \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        String broker = "127.0.0.1:" + Ports.free();
+        String controller = "127.0.0.1:" + Ports.free();
+        Map<String, String> variables = Map.of(
+                "JAVA_HOME", root.resolve("jdk").toString(),
+                "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "1@" + controller,
+                "KAFKA_CFG_LISTENERS", "INTERNAL://" + broker + ",CONTROLLER://" + controller,
+                "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP", "INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "KAFKA_CFG_INTER_BROKER_LISTENER_NAME", "INTERNAL",
+                "KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL", "SCRAM-SHA-512",
+                "KAFKA_INTER_BROKER_USER", "broker",
+                "KAFKA_INTER_BROKER_PASSWORD", password,
+                "KAFKA_CFG_SASL_ENABLED_MECHANISMS", "SCRAM-SHA-512");
+
+        try (RunningProcess container = start(variables)) {
+            // When
+            container.awaitLine("Transitioning from RECOVERY to RUNNING", LIMIT);
+
+            // Then
+            RunningProcess admitted = createTopic(broker, "broker", password);
+            assertTrue(admitted.said("Created topic orders."), admitted.transcript());
+            RunningProcess refused = createTopic(broker, "user", "bitnami");
+            assertTrue(refused.said("invalid credentials"), refused.transcript());
+            String arguments = Files.readString(commandLines);
+            assertTrue(arguments.contains("--entity-name broker") && !arguments.contains("s3cret"), arguments);
+            container.terminate();
+        }
+    }
+
+    private RunningProcess createTopic(String broker, String user, String password) throws IOException {
+        Properties settings = new Properties();
+        settings.put("security.protocol", "SASL_PLAINTEXT");
+        settings.put("sasl.mechanism", "SCRAM-SHA-512");
+        settings.put(
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username='" + user + "' password='"
+                        + password.replace("\\", "\\\\") + "';");
+        Path file = root.resolve(user + ".properties");
+        try (OutputStream text = Files.newOutputStream(file)) {
+            settings.store(text, null);
+        }
+        return Installation.run(
+                root,
+                "kafka-topics.sh",
+                "--bootstrap-server",
+                broker,
+                "--command-config",
+                file.toString(),
+                "--create",
+                "--topic",
+                "orders");
     }
 
     private RunningProcess start(Map<String, String> variables) {

@@ -1,0 +1,65 @@
+package io.barnabas.tools.container;
+
+import io.barnabas.common.security.jaas.JaasConfig;
+import io.barnabas.tools.TerseException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Users from variables, and their options in JAAS configurations. */
+final class Jaas {
+    /** The file that {@code scripts/container/run} passes to the JVM. Its name must not be that of a mounted file. */
+    static final String FILE = "barnabas_jaas.conf";
+
+    private static final String LIST = "[;,\\s]+";
+
+    private Jaas() {}
+
+    /** Whether the JVM gets a JAAS file of the user. The JVM reads only one, and the user's option comes last. */
+    static boolean hasUsersFile(Container container, Variables variables) {
+        return container.has(Container.CONFIGURATION + "/" + FILE)
+                || variables.hasJvmOption("-D" + JaasConfig.FILE_PROPERTY);
+    }
+
+    /**
+     * The passwords in PREFIX_PASSWORDS by the names in PREFIX_USERS. Unlike Bitnami's images, this one has no default password.
+     *
+     * @param defaultUser the name if only a password is set
+     */
+    static Map<String, String> users(Variables variables, String prefix, String defaultUser) {
+        String[] names = entries(variables.get(prefix + "_USERS", ""));
+        String[] passwords = entries(variables.get(prefix + "_PASSWORDS", ""));
+        if (names.length == 0 && passwords.length > 0) {
+            names = entries(defaultUser);
+        }
+        if (names.length != passwords.length) {
+            throw new TerseException(
+                    prefix + "_USERS and " + prefix + "_PASSWORDS must have the same number of entries.");
+        }
+        Map<String, String> users = new LinkedHashMap<>();
+        for (int i = 0; i < names.length; i++) {
+            users.put(names[i], passwords[i]);
+        }
+        return users;
+    }
+
+    private static String[] entries(String list) {
+        return Arrays.stream(list.split(LIST)).filter(entry -> !entry.isEmpty()).toArray(String[]::new);
+    }
+
+    /** The options with which a client logs in. */
+    static String login(String user, String password) {
+        return "username=" + quoted(user) + " password=" + quoted(password);
+    }
+
+    /** The options with which a server accepts these users. Each follows the separator. */
+    static String accounts(Map<String, String> users, String separator) {
+        StringBuilder options = new StringBuilder();
+        users.forEach((user, password) -> options.append(separator + "user_" + user + "=" + quoted(password)));
+        return options.toString();
+    }
+
+    private static String quoted(String value) {
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}
