@@ -36,6 +36,11 @@
         <artifactId>plexus-utils</artifactId>
         <version>3.7.0</version>
       </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.14.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
