@@ -519,6 +519,20 @@
   </build>
 
   <profiles>
+    <!-- The SBOMs of the components that are installed on first use. -->
+    <profile>
+      <id>components</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <modules>
+        <module>scripts/distribution/sbom/connect.xml</module>
+        <module>scripts/distribution/sbom/sql.xml</module>
+        <module>scripts/distribution/sbom/tables.xml</module>
+      </modules>
+    </profile>
     <!-- On a machine that has everything, such as CI's, a test may skip only if tests/allowed-skips.txt lists it. -->
     <profile>
       <id>check-skips</id>

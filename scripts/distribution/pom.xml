@@ -207,6 +207,20 @@
               <outputName>sbom.cdx</outputName>
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <skipAttach>true</skipAttach>
+              <externalReferences>
+                <externalReference>
+                  <type>bom</type>
+                  <url>sbom/connect/sbom.cdx.json</url>
+                </externalReference>
+                <externalReference>
+                  <type>bom</type>
+                  <url>sbom/sql/sbom.cdx.json</url>
+                </externalReference>
+                <externalReference>
+                  <type>bom</type>
+                  <url>sbom/tables/sbom.cdx.json</url>
+                </externalReference>
+              </externalReferences>
             </configuration>
           </execution>
         </executions>
@@ -260,6 +274,68 @@
           <version>${project.version}</version>
           <type>pom</type>
           <scope>provided</scope>
+        </dependency>
+        <!-- For the SBOM: the files that the console serves to browsers. -->
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>htmx.org</artifactId>
+          <version>${htmx.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>uplot</artifactId>
+          <version>${uplot.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>picocss__pico</artifactId>
+          <version>${pico.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <!-- For the SBOM: the components that are installed on first use. Their libraries are in SBOMs of their own. -->
+        <dependency>
+          <groupId>io.barnabas.components</groupId>
+          <artifactId>component-connect</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas.components</groupId>
+          <artifactId>component-sql</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas.components</groupId>
+          <artifactId>component-tables</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>

@@ -31,6 +31,13 @@
       </includes>
     </fileSet>
     <fileSet>
+      <directory>${project.basedir}/sbom/target</directory>
+      <outputDirectory>sbom</outputDirectory>
+      <includes>
+        <include>*/sbom.cdx.json</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/libs</directory>
       <outputDirectory>libs</outputDirectory>
       <includes>

@@ -1,0 +1,50 @@
+package io.barnabas.tests.architecture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Checks the libraries that users get although they are not among the jars of the tarball. */
+class SuppliedLibrariesTest {
+    private static final String DISTRIBUTION = "scripts/distribution/pom.xml";
+
+    @Test
+    void shouldInstallOurReleaseOfLz4() throws IOException {
+        Set<String> ours = find("pom.xml", "<lz4.version>(.*?)<");
+        for (String pom :
+                Set.of("config/components/connect.xml", "config/components/sql.xml", "client/examples/java/pom.xml")) {
+            assertEquals(ours, find(pom, "lz4-java</artifactId>\\s*<version>(.*?)<"), pom);
+        }
+    }
+
+    @Test
+    void shouldListTheFilesOfTheConsoleInTheSbom() throws IOException {
+        String webJar = "org.webjars.npm</groupId>\\s*(<artifactId>.*?</artifactId>)";
+        Set<String> served = find("server/console/pom.xml", webJar);
+        assertFalse(served.isEmpty());
+        assertEquals(served, find(DISTRIBUTION, webJar));
+    }
+
+    @Test
+    void shouldListEveryComponentInTheSbom() throws IOException {
+        Set<String> listed = find(DISTRIBUTION, "<artifactId>component-(.*?)<");
+        for (String file : Sources.top().resolve("config/components").toFile().list()) {
+            assertTrue(listed.contains(file.replace(".xml", "")), file);
+        }
+    }
+
+    private static Set<String> find(String file, String pattern) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(Sources.top().resolve(file)))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+    }
+}
