@@ -16,6 +16,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
@@ -148,8 +149,21 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             // Some clients keep the socket open until the broker closes it.
             state = state.onEndedByClient();
             beginRequests();
+        } else if (event == ChannelInputShutdownEvent.INSTANCE) {
+            onEndOfInput();
         }
         ctx.fireUserEventTriggered(event);
+    }
+
+    /** A producer with acks=0 closes its connection without waiting, so requests that have arrived must still begin. */
+    private void onEndOfInput() {
+        if (state.beginsRequests() && accumulator.bufferedBytes() > 0) {
+            state = state.onEndedByClient();
+            beginRequests();
+        } else {
+            maybeFlush();
+            close();
+        }
     }
 
     @Override
@@ -382,7 +396,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             while (canBegin()) {
                 ByteBuf frame = accumulator.next();
                 if (frame == null) {
-                    if (state == ConnectionState.ENDED_BY_CLIENT) {
+                    if (state == ConnectionState.ENDED_BY_CLIENT && !accumulator.isWaiting()) {
                         drain();
                     }
                     break;

@@ -10,7 +10,7 @@ package io.barnabas.server.network;
 enum ConnectionState {
     /** Requests begin as they arrive. */
     OPEN,
-    /** The client has ended its TLS session. Requests that arrived before still begin. */
+    /** The client has ended its TLS session, or closed its socket. Requests that arrived before still begin. */
     ENDED_BY_CLIENT,
     /** No request begins. The connection is closed when the outstanding responses are sent. */
     DRAINING,

@@ -228,6 +228,7 @@ public final class SocketServer implements AutoCloseable {
                 .childOption(ChannelOption.MESSAGE_SIZE_ESTIMATOR, OutboundSize.INSTANCE)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ConnectionInitializer(endpoint, services));
         int receiveBytes = config.socketOptions().receiveBufferBytes();
         if (receiveBytes > 0) {

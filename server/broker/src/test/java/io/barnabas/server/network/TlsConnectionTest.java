@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigDef;
@@ -9,6 +10,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.common.security.tls.TlsKeys;
+import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
 import java.io.IOException;
@@ -17,9 +19,14 @@ import java.net.Socket;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code scripts/test-certificates} makes the certificate. */
 @Timeout(60)
@@ -41,6 +48,45 @@ class TlsConnectionTest {
                         "secret")));
     }
 
+    private static ListenerSecurity security() throws URISyntaxException {
+        return new ListenerSecurity(
+                SecurityProtocol.SSL,
+                TlsContext.forServer(tls()),
+                UnaryOperator.identity(),
+                null,
+                new LoginLimits(Integer.MAX_VALUE, 0));
+    }
+
+    /** A producer with acks=0 closes its connection at once, also if the disk is slow. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldBeginTheRequestsOfAClientThatHasClosedItsSocket(boolean usesTls) throws Exception {
+        // Given
+        int requests = 20;
+        BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                        .security(usesTls ? security() : ListenerSecurity.PLAINTEXT)
+                        .with(ApiKeys.PRODUCE, false, (context, request) -> begun.add(context))
+                        .start();
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), broker.port())) {
+            // When
+            try (TestClient client = new TestClient(
+                    usesTls ? TlsContext.forClient(tls()).newClientSocket(socket, "localhost") : socket)) {
+                client.askForMetadata(0);
+                for (int i = 1; i <= requests; i++) {
+                    client.send(TestClient.produce(i, 100));
+                }
+            }
+
+            // Then
+            for (int i = 1; i <= requests; i++) {
+                RequestContext next = begun.poll(10, TimeUnit.SECONDS);
+                assertNotNull(next, "request " + i);
+                next.noResponse();
+            }
+        }
+    }
+
     /** The JDK ends TLS and the socket below it together. Here only TLS ends. */
     private static final class StaysOpen extends Socket {
         StaysOpen(int port) throws IOException {
@@ -57,14 +103,8 @@ class TlsConnectionTest {
     void shouldAnswerAndCloseWhenTheClientEndsTls() throws IOException, URISyntaxException {
         // Given
         int requests = 300;
-        ListenerSecurity security = new ListenerSecurity(
-                SecurityProtocol.SSL,
-                TlsContext.forServer(tls()),
-                UnaryOperator.identity(),
-                null,
-                new LoginLimits(Integer.MAX_VALUE, 0));
         try (TestSocketServer broker =
-                        new TestSocketServer.Builder().security(security).start();
+                        new TestSocketServer.Builder().security(security()).start();
                 TestClient client = new TestClient(
                         TlsContext.forClient(tls()).newClientSocket(new StaysOpen(broker.port()), "localhost"))) {
             for (int i = 0; i < requests; i++) {
