@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.cluster.FollowerFetch;
 import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.Partition;
 import io.barnabas.common.Uuid;
@@ -10,6 +11,8 @@ import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A partition that this broker hosts, with its owner, its waiting requests and its listener. */
 final class HostedPartition implements OwnedPartition {
@@ -24,6 +27,7 @@ final class HostedPartition implements OwnedPartition {
     private final AppendQueue appends = new AppendQueue(this);
     private final PendingVerifications verifications = new PendingVerifications(this);
     private final List<AppendCheck> checks;
+    private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
@@ -79,6 +83,11 @@ final class HostedPartition implements OwnedPartition {
     /** What an append must pass, in this order. Used only in events of the partition's owner. */
     List<AppendCheck> checks() {
         return checks;
+    }
+
+    /** The positions of followers that wait for an event of the partition's owner, by broker id. Thread-safe. */
+    Map<Integer, FollowerFetch> waitingFollowerFetches() {
+        return waitingFollowerFetches;
     }
 
     /** Deletions waiting for the followers' log start offsets. */

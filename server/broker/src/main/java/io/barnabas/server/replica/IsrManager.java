@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -102,8 +103,11 @@ final class IsrManager {
                 position.lastFetchedEpoch(),
                 position.fetcherLogStartOffset(),
                 position.fetchOffset());
-        // Bounded, because the partition may wait for a disk. The follower's next fetch repeats a dropped position.
-        hosted.execute(() -> note(hosted, fetch));
+        // Only the latest position waits. A busy follower repeats it for each idle partition of a disk that hangs.
+        Map<Integer, FollowerFetch> waiting = hosted.waitingFollowerFetches();
+        if (waiting.put(fetch.brokerId(), fetch) == null) {
+            hosted.executeAlways(() -> note(hosted, waiting.remove(fetch.brokerId())));
+        }
     }
 
     private void note(HostedPartition hosted, FollowerFetch fetch) {

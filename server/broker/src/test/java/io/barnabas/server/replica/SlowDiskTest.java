@@ -49,6 +49,24 @@ class SlowDiskTest {
     }
 
     @Test
+    void shouldKeepOnlyTheLatestPositionOfAFollower() {
+        // Given
+        broker.lead(List.of(0, 1), 2);
+        broker.produce(1, 2);
+        broker.log(2).slowDisk(disk);
+
+        // When
+        for (int i = 0; i <= PartitionOwner.MAX_WAITING_EVENTS; i++) {
+            broker.fetch(ReplicaFixture.follower(1), 0, 2);
+        }
+        broker.fetch(ReplicaFixture.follower(1), 1, 2);
+        disk.run();
+
+        // Then
+        assertEquals(1, broker.log(2).highWatermark());
+    }
+
+    @Test
     void shouldHandWaitingEventsOverAfterTheFirstSlowWrite() {
         // Given
         PartitionOwner owner = new PartitionOwner(Runnable::run, () -> 0, () -> broker.log(1));
