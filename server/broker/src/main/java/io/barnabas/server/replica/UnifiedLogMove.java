@@ -114,8 +114,9 @@ final class UnifiedLogMove implements LogMove {
         if (isTruncated() || future.logEndOffset() != present.logEndOffset()) {
             return false;
         }
-        present.leaderEpochCache()
-                .epochEntries()
+        // The copy has the epochs of its batches already.
+        present.leaderEpochCache().epochEntries().stream()
+                .dropWhile(future.leaderEpochCache().epochEntries()::contains)
                 .forEach(entry -> future.assignEpochStartOffset(entry.epoch(), entry.startOffset()));
         future.updateConfig(present.config());
         future.updateHighWatermark(present.highWatermark());
