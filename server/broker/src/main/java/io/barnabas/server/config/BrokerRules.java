@@ -287,9 +287,7 @@ final class BrokerRules {
         if (config.getList("controller.quorum.voters").isEmpty()
                 && config.getList("controller.quorum.bootstrap.servers").isEmpty()) {
             throw invalid(
-                    migration,
-                    true,
-                    "a migration to KRaft needs controller.quorum.voters or controller.quorum.bootstrap.servers");
+                    migration, true, "this release cannot migrate to KRaft, and no controller.quorum.voters are set");
         }
         if (!named) {
             throw invalid(migration, true, "a migration to KRaft needs controller.listener.names");
