@@ -1,5 +1,5 @@
 # Alerts for Kafka clusters. The names of the metrics are those of jmx_exporter's Kafka configuration, so most rules also
-# work for Apache Kafka's brokers. Rules for lag, disks and certificates need metrics that only Barnabas has.
+# work for Apache Kafka's brokers. Rules for lag, disks, certificates and stored state need metrics that only Barnabas has.
 #
 # critical: records cannot be written or read, or will be lost. warning: act today.
 groups:
@@ -71,6 +71,15 @@ groups:
           description: >-
             Other brokers led its partitions for a moment. Check the network to ZooKeeper, and the broker's pauses for
             garbage collection.
+
+      - alert: KafkaStoredStateOutdated
+        expr: kafka_server_storedstate_agems / 1000 > 60
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.state }} of broker {{ $labels.instance }} may be outdated by {{ $value | humanizeDuration }}"
+          description: >-
+            Permissions, passwords or tokens that were revoked since then may still work there, and changed settings may not
+            apply. Check the broker's connection to ZooKeeper. If it is connected, "Could not update" in logs/server.log has the cause.
 
   - name: kafka-disks
     rules:

@@ -14,9 +14,9 @@ public interface ConfigStore {
         void onConfigChange(ConfigEntity entity, Map<String, String> configs);
 
         /**
-         * This broker was away from ZooKeeper and may have missed changes. The listener reads again what it follows.
+         * This broker may have missed changes. The listener reads again what it follows.
          *
-         * @return if it fails, this method is called again with the next connection
+         * @return if it fails, this method is called again after a pause
          */
         default CompletableFuture<Void> onMissedChanges() {
             return CompletableFuture.completedFuture(null);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param probe whether a broker's address answers
  * @param memory the last registration of this broker
  * @param threads run background and delayed tasks
- * @param metrics gets the values of the controller
+ * @param metrics gets the values of the controller, and the age of stored state
  */
 public record CoordinationEnvironment(
         Time time,

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 public interface DelegationTokenStore {
     /** Receives the tokens on the store's thread, in order. It must not block. */
     interface Listener {
-        /** These are all tokens. Called at first and after every new session, because changes may have been missed. */
+        /** These are all tokens. Called at first and whenever changes may have been missed. */
         void onReload(Collection<DelegationToken> tokens);
 
         /** One token was created, changed or deleted, by this broker or another. It is empty if it was deleted. */

@@ -7,13 +7,14 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.AclStore;
-import io.barnabas.coordination.store.ChangeNotifications;
+import io.barnabas.coordination.store.ChangeFollower;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
-import io.barnabas.coordination.store.MissedChanges;
+import io.barnabas.coordination.store.NotificationFolder;
 import io.barnabas.coordination.znode.AclChangeZNode;
 import io.barnabas.coordination.znode.AclZNode;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,103 +40,61 @@ import org.slf4j.LoggerFactory;
 /** {@code /kafka-acl} in the store. Reads and changes of this broker run one after the other, so that none is outdated. */
 public final class StoreAclStore implements AclStore {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.security.authorizer.AclAuthorizer");
-    private static final int RELOAD_PAUSE_MS = 1_000;
     /** Requests for changes that may wait while the store does not answer. */
     private static final int MAX_WAITING = 1_000;
 
-    private final MetadataStore store;
-    private final Time time;
     private final ScheduledExecutorService timer;
     private final AclReader reader;
     private final AclWriter writer;
     private final int changeTimeoutMs;
-    private final List<ChangeNotifications> notifications;
+    private final ChangeFollower follower;
     private final AtomicInteger waiting = new AtomicInteger();
-    private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
 
     private volatile Acls acls = Acls.EMPTY;
 
-    /** @param changeTimeoutMs how long a change may wait for the store */
+    /** Without readers of the metrics. */
     public StoreAclStore(MetadataStore store, Time time, ScheduledExecutorService timer, int changeTimeoutMs) {
-        this.store = store;
-        this.time = time;
+        this(store, time, timer, new Metrics(), changeTimeoutMs);
+    }
+
+    /** @param changeTimeoutMs how long a change may wait for the store */
+    public StoreAclStore(
+            MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics, int changeTimeoutMs) {
         this.timer = timer;
         this.reader = new AclReader(store);
         this.writer = new AclWriter(store);
         this.changeTimeoutMs = changeTimeoutMs;
-        this.notifications = List.of(follow(PatternType.LITERAL, time), follow(PatternType.PREFIXED, time));
+        List<NotificationFolder> folders =
+                List.of(folder(store, time, PatternType.LITERAL), folder(store, time, PatternType.PREFIXED));
+        this.follower = new ChangeFollower(
+                store, time, timer, metrics, new ChangeFollower.State("acls", AclZNode.folders(), folders, this::load));
     }
 
-    private ChangeNotifications follow(PatternType patternType, Time time) {
-        return new ChangeNotifications(
+    private NotificationFolder folder(MetadataStore store, Time time, PatternType patternType) {
+        return new NotificationFolder(
                 store,
                 time,
                 AclChangeZNode.folder(patternType),
                 AclChangeZNode.NAME_PREFIX,
-                (name, data) -> onChange(patternType, data));
+                (name, data) -> onChange(AclChangeZNode.decode(patternType, data)));
     }
 
     @Override
     public CompletableFuture<Void> start() {
-        store.addSessionStateListener(new MissedChanges(time, "the ACLs", () -> {
-            reload();
-            return CompletableFuture.completedFuture(null);
-        }));
-        return load();
+        return follower.start(this::load);
     }
 
     private CompletableFuture<Void> load() {
-        return inOrder(() -> Futures.createMissing(store, AclZNode.folders())
-                .thenCompose(nothing -> Futures.all(notifications.stream()
-                        .map(each -> each.follow(() -> CompletableFuture.completedFuture(null)))
-                        .toList()))
-                .thenCompose(nothing -> reader.readAll())
-                .thenAccept(all -> acls = Acls.EMPTY.with(all)));
+        return reader.readAll().thenAccept(all -> acls = Acls.EMPTY.with(all));
     }
 
-    private void reload() {
-        load().whenComplete((nothing, thrown) -> {
-            if (thrown != null) {
-                reloadAfter(Futures.cause(thrown));
-            }
-        });
-    }
-
-    private void reloadAfter(Throwable failure) {
-        LOG.error(
-                "Could not read the ACLs. The last known ones stay in effect. Reading them again in {} ms",
-                RELOAD_PAUSE_MS,
-                failure);
-        timer.schedule(this::reload, RELOAD_PAUSE_MS, TimeUnit.MILLISECONDS);
-    }
-
-    private CompletableFuture<Void> onChange(PatternType patternType, byte[] notification) {
-        ResourcePattern pattern;
-        try {
-            pattern = AclChangeZNode.decode(patternType, notification);
-        } catch (IllegalArgumentException e) {
-            LOG.warn(
-                    "Reading all ACLs again, because a notification does not say which have changed: {}",
-                    e.getMessage());
-            reload();
-            return CompletableFuture.completedFuture(null);
-        }
+    private CompletableFuture<Void> onChange(ResourcePattern pattern) {
         LOG.info("Processing Acl change notification for {}", pattern);
-        return inOrder(() -> refresh(List.of(pattern))).exceptionally(thrown -> {
-            reloadAfter(Futures.cause(thrown));
-            return null;
-        });
+        return refresh(List.of(pattern));
     }
 
     private CompletableFuture<Void> refresh(Collection<ResourcePattern> patterns) {
         return reader.read(patterns).thenAccept(changed -> acls = acls.with(changed));
-    }
-
-    /** Runs the task when all earlier ones have ended. */
-    private synchronized CompletableFuture<Void> inOrder(Supplier<CompletableFuture<Void>> task) {
-        CompletableFuture<Void> done = lastTask.thenCompose(nothing -> task.get());
-        lastTask = done.exceptionally(thrown -> null);
-        return done;
     }
 
     @Override
@@ -235,7 +193,7 @@ public final class StoreAclStore implements AclStore {
             return outcomes;
         }
         Future<?> limit = timer.schedule(() -> refuse(outcomes.values()), changeTimeoutMs, TimeUnit.MILLISECONDS);
-        inOrder(() -> {
+        follower.enqueue(() -> {
             waiting.decrementAndGet();
             Map<ResourcePattern, CompletableFuture<Void>> writes = new LinkedHashMap<>();
             changes.forEach((pattern, change) ->

@@ -81,7 +81,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         this.timer = environment.threads().loop("coordination-timer");
         this.registry = new BrokerRegistry(store, environment, timer);
         this.topicAdmin = new StoreTopicAdmin(store, environment, topicAdminConfig);
-        this.configStore = new StoreConfigStore(store, environment.time());
+        this.configStore = new StoreConfigStore(store, environment.time(), timer, environment.metrics());
         registry.setVanishedListener(this::onRegistrationRemoved);
         store.addSessionStateListener(new Sessions());
         await(Futures.createMissing(store, PersistentZNodes.paths()));
@@ -170,7 +170,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public AclStore aclStore(int changeTimeoutMs) {
-        return new StoreAclStore(store, environment.time(), timer, changeTimeoutMs);
+        return new StoreAclStore(store, environment.time(), timer, environment.metrics(), changeTimeoutMs);
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public DelegationTokenStore delegationTokenStore() {
-        return new StoreDelegationTokenStore(store, environment.time(), timer);
+        return new StoreDelegationTokenStore(store, environment.time(), timer, environment.metrics());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.cluster;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
@@ -8,7 +9,6 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
-import io.barnabas.coordination.store.MissedChanges;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
 
 /** {@code /config} in the store. A change and its notification are one transaction. */
@@ -30,13 +31,17 @@ public final class StoreConfigStore implements ConfigStore {
     private final UnusedConfigs unused;
     private final ExtraTopicConfigs extras;
 
-    /** @param store connected; its owner closes it */
+    /** For commands, which add no listener. The timer then never starts its thread. */
     public StoreConfigStore(MetadataStore store, Time time) {
+        this(store, time, new SystemThreads().loop("coordination-timer"), new Metrics());
+    }
+
+    /** @param store connected; its owner closes it */
+    StoreConfigStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
         this.store = store;
-        this.changes = new ConfigChanges(store, time, this::read);
+        this.changes = new ConfigChanges(store, time, timer, metrics, this::read);
         this.unused = new UnusedConfigs(store);
         this.extras = new ExtraTopicConfigs(store);
-        store.addSessionStateListener(new MissedChanges(time, "the configuration", changes::recover));
     }
 
     /**

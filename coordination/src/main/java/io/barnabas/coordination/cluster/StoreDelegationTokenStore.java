@@ -1,15 +1,16 @@
 package io.barnabas.coordination.cluster;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.DelegationTokenStore;
-import io.barnabas.coordination.store.ChangeNotifications;
+import io.barnabas.coordination.store.ChangeFollower;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
-import io.barnabas.coordination.store.MissedChanges;
+import io.barnabas.coordination.store.NotificationFolder;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.DelegationTokenChangeZNode;
 import io.barnabas.coordination.znode.DelegationTokenZNode;
@@ -18,61 +19,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@code /delegation_token} in the store. A change and its notification are one transaction. */
 final class StoreDelegationTokenStore implements DelegationTokenStore {
-    private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DelegationTokenManagerZk");
     private static final int MAX_ATTEMPTS = 10;
-    private static final long RETRY_PAUSE_MS = 5_000;
 
     private final MetadataStore store;
-    private final Time time;
-    private final ScheduledExecutorService timer;
-    private final ChangeNotifications notifications;
+    private final ChangeFollower follower;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     /** Null until the tokens are followed. */
     private volatile Listener listener;
 
-    StoreDelegationTokenStore(MetadataStore store, Time time, ScheduledExecutorService timer) {
+    StoreDelegationTokenStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
         this.store = store;
-        this.time = time;
-        this.timer = timer;
-        this.notifications = new ChangeNotifications(
+        NotificationFolder folder = new NotificationFolder(
                 store,
                 time,
                 DelegationTokenChangeZNode.PARENT,
                 DelegationTokenChangeZNode.NAME_PREFIX,
                 (name, data) -> onNotification(DelegationTokenChangeZNode.decode(data)));
+        this.follower = new ChangeFollower(
+                store,
+                time,
+                timer,
+                metrics,
+                new ChangeFollower.State("tokens", DelegationTokenZNode.folders(), List.of(folder), this::load));
     }
 
     @Override
     public CompletableFuture<Void> follow(Listener newListener) {
         listener = newListener;
-        store.addSessionStateListener(new MissedChanges(time, "the delegation tokens", () -> {
-            load();
-            return CompletableFuture.completedFuture(null);
-        }));
-        load();
+        follower.start(this::load);
         return loaded;
     }
 
-    private void load() {
-        Futures.createMissing(store, DelegationTokenZNode.folders())
-                .thenCompose(nothing -> notifications.follow(this::readAll))
-                .whenComplete((nothing, thrown) -> {
-                    if (thrown == null) {
-                        loaded.complete(null);
-                        return;
-                    }
-                    LOG.warn(
-                            "Could not load the delegation tokens, retrying: {}",
-                            Futures.cause(thrown).getMessage());
-                    timer.schedule(this::load, RETRY_PAUSE_MS, TimeUnit.MILLISECONDS);
-                });
+    private CompletableFuture<Void> load() {
+        return readAll().thenRun(() -> loaded.complete(null));
     }
 
     private CompletableFuture<Void> readAll() {

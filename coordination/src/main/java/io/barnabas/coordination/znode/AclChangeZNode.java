@@ -46,14 +46,15 @@ public final class AclChangeZNode {
         ResourcePattern pattern;
         if (patternType == PatternType.LITERAL) {
             String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
-            int colon = Math.max(0, text.indexOf(':'));
-            pattern = ResourcePattern.literal(ResourceType.ofName(text.substring(0, colon)), text.substring(colon + 1));
+            int colon = text.indexOf(':');
+            String type = text.substring(0, Math.max(0, colon));
+            pattern = ResourcePattern.literal(ResourceType.ofName(type), text.substring(colon + 1));
         } else {
             Fields fields = Fields.of(folder, data);
             pattern = new ResourcePattern(
                     ResourceType.ofName(fields.text("resourceType")), fields.text("name"), patternType);
         }
-        if (pattern.resourceType().operations().isEmpty()) {
+        if (pattern.resourceType().operations().isEmpty() || pattern.name().isEmpty()) {
             throw new IllegalArgumentException(folder + " has a notification for an unknown pattern: " + pattern);
         }
         return pattern;

@@ -39,6 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreAclStoreTest {
     private static final int PATIENT_MS = 30_000;
@@ -286,6 +288,27 @@ class StoreAclStoreTest {
 
         // Then
         Await.until("all ACLs were read", () -> mayAliceRead(store, "orders") == Outcome.DENIED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Unknown:x", "", "Topic:"})
+    void shouldKeepFollowingAfterAnInvalidNotificationNextToAGoodOne(String invalid) {
+        // Given
+        AclStore other = started(server.connect(), PATIENT_MS);
+        create(store, allow(ORDERS, "User:alice", AclOperation.READ));
+        Await.until("the permission arrives", () -> mayAliceRead(other, "orders") == Outcome.ALLOWED);
+
+        // When
+        server.write(List.of(
+                Write.delete("/kafka-acl/Topic/orders", 0),
+                Write.createSequential("/kafka-acl-changes/acl_changes_", invalid.getBytes(StandardCharsets.UTF_8)),
+                Write.createSequential(
+                        "/kafka-acl-changes/acl_changes_", "Topic:other".getBytes(StandardCharsets.UTF_8))));
+
+        // Then
+        Await.until("the revocation arrives", () -> mayAliceRead(other, "orders") == Outcome.NO_ACLS);
+        create(store, allow(ORDERS, "User:alice", AclOperation.READ));
+        Await.until("the next change arrives", () -> mayAliceRead(other, "orders") == Outcome.ALLOWED);
     }
 
     @Test

@@ -89,6 +89,23 @@ class DelegationTokenStoreTest {
     }
 
     @Test
+    void shouldReadAllTokensAgainAfterAnInvalidNotification() {
+        // Given
+        DelegationTokenStore writer = join(server.connect()).delegationTokenStore();
+        Known known = following(writer);
+        Await.value(writer.alter("t1", none -> Optional.of(TOKEN)));
+        Await.until("created", () -> known.tokens.containsKey("t1"));
+
+        // When
+        server.write(List.of(
+                Write.delete("/delegation_token/tokens/t1", 0),
+                Write.createSequential("/delegation_token/token_changes/token_change_", null)));
+
+        // Then
+        Await.until("deleted", known.tokens::isEmpty);
+    }
+
+    @Test
     void shouldNotifyOtherBrokersOfEveryChange() {
         // Given
         DelegationTokenStore writer = join(server.connect()).delegationTokenStore();

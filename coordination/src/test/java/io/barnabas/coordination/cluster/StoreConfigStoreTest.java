@@ -9,6 +9,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
@@ -150,6 +151,29 @@ class StoreConfigStoreTest {
                 assertThrows(CompletionException.class, () -> alter(ConfigEntity.topic("t"), VALIDATED));
         assertEquals(Errors.INVALID_CONFIG, ((ApiException) Futures.cause(refusal)).error());
         assertFalse(exists("/config/topics/t"));
+    }
+
+    @Test
+    void shouldHaveListenersReadAgainAfterAnInvalidNotification() {
+        // Given
+        Futures.createMissing(store, List.of("/config", "/config/changes")).join();
+        CompletableFuture<Void> missed = new CompletableFuture<>();
+        configs.addListener(new ConfigChangeListener() {
+            @Override
+            public void onConfigChange(ConfigEntity entity, Map<String, String> settings) {}
+
+            @Override
+            public CompletableFuture<Void> onMissedChanges() {
+                missed.complete(null);
+                return missed;
+            }
+        });
+
+        // When
+        server.write(List.of(Write.createSequential("/config/changes/config_change_", null)));
+
+        // Then
+        Await.until("the listener reads again", missed::isDone);
     }
 
     /** Notifications are deleted after 15 minutes. */

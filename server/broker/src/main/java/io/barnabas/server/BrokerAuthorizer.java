@@ -9,6 +9,7 @@ import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.ClusterCoordination;
@@ -51,7 +52,7 @@ final class BrokerAuthorizer implements AutoCloseable {
      * @throws io.barnabas.coordination.CoordinationException if there is no connection to authorizer.zookeeper.url
      */
     static BrokerAuthorizer start(
-            KafkaConfig config, ClusterCoordination coordination, ScheduledExecutorService scheduler) {
+            KafkaConfig config, ClusterCoordination coordination, ScheduledExecutorService scheduler, Metrics metrics) {
         AuthorizerConfig settings = AuthorizerConfig.of(config);
         // Clients wait for request.timeout.ms, too. They should get an answer before they give up.
         int changeTimeoutMs = config.requestTimeoutMs() / 2;
@@ -59,7 +60,7 @@ final class BrokerAuthorizer implements AutoCloseable {
         MetadataStore ownStore = separate.map(ZooKeeperConnector::connect).orElse(null);
         AclStore acls = ownStore == null
                 ? coordination.aclStore(changeTimeoutMs)
-                : new StoreAclStore(ownStore, Time.SYSTEM, scheduler, changeTimeoutMs);
+                : new StoreAclStore(ownStore, Time.SYSTEM, scheduler, metrics, changeTimeoutMs);
         long intervalMs = settings.denialLogIntervalMs();
         AuthorizerLogger log = new AuthorizerLogger(intervalMs > 0);
         BrokerAuthorizer started = new BrokerAuthorizer(new AclAuthorizer(settings, acls, log), log, ownStore);

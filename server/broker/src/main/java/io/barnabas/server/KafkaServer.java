@@ -234,7 +234,7 @@ public final class KafkaServer {
         if (config.getString("authorizer.class.name").isEmpty()) {
             return Authorizer.ALLOW_ALL;
         }
-        authorizer = BrokerAuthorizer.start(config, coordination, threads.scheduler());
+        authorizer = BrokerAuthorizer.start(config, coordination, threads.scheduler(), monitoring.metrics());
         return authorizer.authorizer();
     }
 

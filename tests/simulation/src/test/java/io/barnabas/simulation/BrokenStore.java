@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,12 +14,28 @@ import java.util.function.UnaryOperator;
  *
  * @param tamper alters the writes
  * @param misread alters the data of a node that is read
+ * @param hangs selects the paths whose reads never end if a new session begins during them
  */
-record BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>> tamper, BinaryOperator<String> misread)
+record BrokenStore(
+        MetadataStore store,
+        UnaryOperator<List<MetadataStore.Write>> tamper,
+        BinaryOperator<String> misread,
+        Predicate<String> hangs)
         implements MetadataStore {
+    BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>> tamper, BinaryOperator<String> misread) {
+        this(store, tamper, misread, path -> false);
+    }
+
+    private <T> CompletableFuture<T> maybeHang(String path, CompletableFuture<T> read) {
+        long sessionId = sessionId();
+        return hangs.test(path)
+                ? read.thenCompose(value -> sessionId == sessionId() ? read : new CompletableFuture<>())
+                : read;
+    }
+
     @Override
     public CompletableFuture<Node> get(String path, Watch watch) {
-        return store.get(path, watch).thenApply(node -> misread(path, node));
+        return maybeHang(path, store.get(path, watch)).thenApply(node -> misread(path, node));
     }
 
     private Node misread(String path, Node node) {
@@ -36,7 +53,7 @@ record BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>>
 
     @Override
     public CompletableFuture<List<String>> children(String path, Watch watch) {
-        return store.children(path, watch);
+        return maybeHang(path, store.children(path, watch));
     }
 
     @Override

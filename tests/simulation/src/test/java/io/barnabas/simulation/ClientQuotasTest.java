@@ -13,7 +13,7 @@ import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.ThrottledResponse;
-import io.barnabas.coordination.store.MissedChanges;
+import io.barnabas.coordination.store.NotificationFolder;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
@@ -226,7 +226,7 @@ class ClientQuotasTest {
         start(1);
         cutFromZooKeeper(2);
         set(brokers.get(0), ConfigEntity.user("alice"), Map.of("producer_byte_rate", "5"));
-        cluster.run(MissedChanges.NOTIFICATION_LIFETIME_MS + 10_000);
+        cluster.run(NotificationFolder.LIFETIME_MS + 10_000);
         set(brokers.get(0), ConfigEntity.user("bob"), Map.of("producer_byte_rate", "6"));
         cluster.run(MOMENT_MS);
 

@@ -100,6 +100,7 @@ class MBeansIT {
                     "type=DelayedDeleteRecordsMetrics,name=ExpiresPerSec is additional",
                     "type=DelayedProduceMetrics,name=ExpiresPerSec is additional"),
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
+            new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
             new Omission("The memory for requests is always limited.", "name=MemoryPoolAvailable Value"),
             new Omission("The number of metrics.", "type=kafka-metrics-count count"),
             new Omission(
