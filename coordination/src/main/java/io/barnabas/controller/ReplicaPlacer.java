@@ -21,6 +21,9 @@ import java.util.function.IntUnaryOperator;
  * all brokers are known, the replicas of a partition are in as many racks as possible.
  */
 public final class ReplicaPlacer {
+    /** More do not fit into a znode of ZooKeeper's default size, and their assignment could fill the heap before that is checked. */
+    private static final int MAX_PARTITIONS = 100_000;
+
     private final List<Integer> brokers;
     private final Map<Integer, String> racks;
     private final int rackCount;
@@ -80,6 +83,10 @@ public final class ReplicaPlacer {
     private void throwIfImpossible(int partitions, int replicationFactor) {
         if (partitions <= 0) {
             throw new ApiException(Errors.INVALID_PARTITIONS, "Number of partitions must be larger than 0.");
+        }
+        if (partitions > MAX_PARTITIONS) {
+            throw new ApiException(
+                    Errors.INVALID_PARTITIONS, "At most " + MAX_PARTITIONS + " partitions can be created at once.");
         }
         if (replicationFactor <= 0) {
             throw new ApiException(Errors.INVALID_REPLICATION_FACTOR, "Replication factor must be larger than 0.");

@@ -77,6 +77,12 @@ class ReplicaPlacerTest {
     }
 
     @Test
+    void shouldRefuseMorePartitionsThanAZnodeHolds() {
+        assertThrows(ApiException.class, () -> of(1, 0).place(100_001, 1, bound -> 0));
+        assertThrows(ApiException.class, () -> of(1, 0).extend(1, 100_001, 1, 0));
+    }
+
+    @Test
     void shouldKnowWhenRacksCannotCount() {
         ReplicaPlacer.Candidate with = new ReplicaPlacer.Candidate(1, java.util.Optional.of("r"));
         ReplicaPlacer.Candidate without = new ReplicaPlacer.Candidate(2, java.util.Optional.empty());

@@ -103,7 +103,7 @@ final class ControllerRecordWriter {
 
         @Override
         public void on(ControllerRecord.NotificationsHandled record) {
-            delete(paths(record));
+            chunks(paths(record), RECORDS_PER_MULTI).forEach(this::delete);
         }
 
         private void delete(List<String> paths) {

@@ -131,7 +131,10 @@ public interface MetadataStore extends AutoCloseable {
 
     CompletableFuture<List<String>> children(String path, Watch watch);
 
-    /** Applies all of the writes or none. The failure names the first write that could not be applied. */
+    /**
+     * Applies all of the writes or none. The failure names the first write that could not be applied. A transaction that is too
+     * large for the store is not sent, and fails with an {@link io.barnabas.common.protocol.ApiException} for the client.
+     */
     CompletableFuture<List<WriteResult>> multi(List<Write> writes);
 
     /** Id of the current session, 0 when there is none. */

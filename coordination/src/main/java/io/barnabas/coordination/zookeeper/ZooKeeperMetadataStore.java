@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
@@ -19,12 +20,15 @@ import org.apache.curator.framework.api.transaction.TransactionOp;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A ZooKeeper ensemble as the store, through Curator. Many requests can be on their way at the same time. Lost reads are repeated, and
  * lost writes are not.
  */
 public final class ZooKeeperMetadataStore implements MetadataStore {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
     private static final int ANSWER_TIMEOUT_MS = 30_000;
     static final String IDENTITY_ADVICE = "It does not know the identity of the client. A server with SASL needs"
             + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
@@ -33,9 +37,12 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     /** Added to paths here. Curator's namespace would create it as a container znode, which ZooKeeper deletes when it is empty. */
     private final String chroot;
 
+    private final RequestLimit limit;
+
     ZooKeeperMetadataStore(ZooKeeperSession session, String chroot) {
         this.session = session;
         this.chroot = chroot;
+        this.limit = new RequestLimit(chroot);
     }
 
     @Override
@@ -82,6 +89,12 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
             return CompletableFuture.completedFuture(List.of());
         }
         List<Write> fixed = List.copyOf(writes);
+        Optional<ApiException> refusal = limit.refusal(fixed);
+        if (refusal.isPresent()) {
+            // Some responses have no field for the message.
+            LOG.warn("Refused a write: {}", refusal.get().getMessage());
+            return CompletableFuture.failedFuture(refusal.get());
+        }
         boolean ephemeral = fixed.stream().anyMatch(w -> w instanceof Write.Create create && create.ephemeral());
         return session.send(
                 fixed.get(0).path(),

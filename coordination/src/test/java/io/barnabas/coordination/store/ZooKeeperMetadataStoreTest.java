@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.Await;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
+    private static final int DEFAULT_MAX_BYTES = 0xfffff;
     private static TestingServer zookeeper;
 
     private final String chroot = "/test/" + CHROOTS.incrementAndGet();
@@ -62,6 +66,51 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
     private static String failure(String connect) {
         return assertThrows(CoordinationException.class, () -> ZooKeeperConnector.connect(config(connect, 1_000)))
                 .getMessage();
+    }
+
+    private static String refusal(MetadataStore store, Write... writes) {
+        CompletionException thrown =
+                assertThrows(CompletionException.class, () -> Await.value(store.multi(List.of(writes))));
+        assertEquals(Errors.INVALID_REQUEST, Errors.forException(thrown), thrown::toString);
+        return thrown.getCause().getMessage();
+    }
+
+    @Test
+    void shouldRefuseWritesAndTransactionsAboveZooKeepersLimit() {
+        // Given
+        MetadataStore store = connect();
+        byte[] half = new byte[DEFAULT_MAX_BYTES / 2];
+        int largest = DEFAULT_MAX_BYTES - 128 - (chroot + "/a").length();
+
+        // When
+        Await.value(store.multi(List.of(Write.create("/a", new byte[largest]))));
+
+        // Then
+        assertEquals(
+                "The change of /a needs 1048576 bytes, but ZooKeeper accepts at most 1048575. Make it smaller, or raise"
+                        + " -Djute.maxbuffer on all ZooKeeper servers and brokers.",
+                refusal(store, Write.setData("/a", new byte[largest + 1], 0)));
+        refusal(store, Write.create("/b", half), Write.create("/c", half));
+        refusal(store, Write.delete("/" + "é".repeat(half.length), 0));
+        assertEquals(largest, Await.value(store.get("/a")).data().length);
+    }
+
+    @Test
+    void shouldTakeTheLimitFromJuteMaxBuffer() {
+        // Given
+        MetadataStore store;
+        System.setProperty("jute.maxbuffer", "0x10000");
+        try {
+            store = connect();
+        } finally {
+            System.clearProperty("jute.maxbuffer");
+        }
+
+        // When
+        String message = refusal(store, Write.create("/a", new byte[70_000]));
+
+        // Then
+        assertTrue(message.contains("at most 65536"), message);
     }
 
     @Test
