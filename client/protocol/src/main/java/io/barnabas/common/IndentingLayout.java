@@ -2,6 +2,7 @@ package io.barnabas.common;
 
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.function.UnaryOperator;
 import org.apache.log4j.Appender;
 import org.apache.log4j.DefaultThrowableRenderer;
 import org.apache.log4j.Layout;
@@ -10,43 +11,45 @@ import org.apache.log4j.spi.AppenderAttachable;
 import org.apache.log4j.spi.LoggingEvent;
 import org.apache.log4j.spi.ThrowableRendererSupport;
 
-/** Passes each message through {@link LogText#indent} before the operator's layout formats it. */
+/** Passes each message through a function that indents its lines, before the operator's layout formats it. */
 final class IndentingLayout extends Layout {
     private final Layout layout;
+    private final UnaryOperator<String> indent;
 
-    private IndentingLayout(Layout layout) {
+    private IndentingLayout(Layout layout, UnaryOperator<String> indent) {
+        this.indent = indent;
         this.layout = layout;
     }
 
     /** Changes the appenders of the present configuration, and the rendering of stack traces. */
-    static void install() {
-        wrap(LogManager.getRootLogger());
+    static void install(UnaryOperator<String> indent) {
+        wrap(LogManager.getRootLogger(), indent);
         Enumeration<?> loggers = LogManager.getCurrentLoggers();
-        Collections.list(loggers).forEach(logger -> wrap((AppenderAttachable) logger));
+        Collections.list(loggers).forEach(logger -> wrap((AppenderAttachable) logger, indent));
         if (LogManager.getLoggerRepository() instanceof ThrowableRendererSupport repository) {
-            repository.setThrowableRenderer(IndentingLayout::stackTrace);
+            repository.setThrowableRenderer(thrown -> stackTrace(thrown, indent));
         }
     }
 
     /** The usual stack trace, with the later lines of each exception's message indented. */
-    private static String[] stackTrace(Throwable thrown) {
+    private static String[] stackTrace(Throwable thrown, UnaryOperator<String> indent) {
         String[] lines = DefaultThrowableRenderer.render(thrown);
         for (int i = 0; i < lines.length; i++) {
             boolean isUsual = i == 0 || lines[i].startsWith("\t") || lines[i].startsWith("Caused by: ");
-            lines[i] = (isUsual ? "" : "\t") + LogText.indent(lines[i]);
+            lines[i] = (isUsual ? "" : "\t") + indent.apply(lines[i]);
         }
         return lines;
     }
 
-    private static void wrap(AppenderAttachable parent) {
+    private static void wrap(AppenderAttachable parent, UnaryOperator<String> indent) {
         Enumeration<?> appenders = parent.getAllAppenders();
         while (appenders != null && appenders.hasMoreElements()) {
             Appender appender = (Appender) appenders.nextElement();
             if (appender instanceof AppenderAttachable nested) {
-                wrap(nested);
+                wrap(nested, indent);
             }
             if (appender.getLayout() != null && !(appender.getLayout() instanceof IndentingLayout)) {
-                appender.setLayout(new IndentingLayout(appender.getLayout()));
+                appender.setLayout(new IndentingLayout(appender.getLayout(), indent));
             }
         }
     }
@@ -54,7 +57,7 @@ final class IndentingLayout extends Layout {
     @Override
     public String format(LoggingEvent event) {
         String message = event.getRenderedMessage();
-        String indented = message == null ? null : LogText.indent(message);
+        String indented = message == null ? null : indent.apply(message);
         if (indented == null || indented.equals(message)) {
             return layout.format(event);
         }

@@ -18,7 +18,7 @@ public final class LogText {
      */
     public static void protectLog() {
         try {
-            IndentingLayout.install();
+            IndentingLayout.install(LogText::indent);
         } catch (LinkageError e) {
             LoggerFactory.getLogger(LogText.class)
                     .warn(
