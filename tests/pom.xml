@@ -18,6 +18,7 @@
     <module>apache-kafka</module>
     <module>architecture</module>
     <module>contract</module>
+    <module>fuzz</module>
     <module>simulation</module>
     <module>integration</module>
     <module>streams</module>
