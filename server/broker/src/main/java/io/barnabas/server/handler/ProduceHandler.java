@@ -162,7 +162,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         private boolean hasSeveralProducers;
 
         Operation(RequestContext context, ProduceRequestData request) {
-            super(request.acks(), request.timeoutMs(), context.executor(), expected(request));
+            super(request.acks(), request.timeoutMs(), context.executor(), partitionCount(request));
             this.context = context;
         }
 
@@ -211,11 +211,12 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
 
-        private static int expected(ProduceRequestData request) {
-            return request.topicData().isEmpty()
-                    ? 0
-                    : request.topicData().size()
-                            * request.topicData().get(0).partitionData().size();
+        private static int partitionCount(ProduceRequestData request) {
+            int count = 0;
+            for (TopicProduceData topic : request.topicData()) {
+                count += topic.partitionData().size();
+            }
+            return count;
         }
 
         @Override
