@@ -5,7 +5,6 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.util.List;
-import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 
 /**
@@ -24,7 +23,8 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
             List<Schema> referenced = List.copyOf(parser.getTypes().values());
             Schema schema = parser.parse(text.text());
             return new AvroSchema(schema, text(schema, referenced));
-        } catch (AvroRuntimeException e) {
+        } catch (RuntimeException e) {
+            // Avro reports some mistakes with exceptions of the JDK, such as a schema that is only an unknown name.
             throw new InvalidSchemaException("Invalid Avro schema: " + e.getMessage(), e);
         }
     }
