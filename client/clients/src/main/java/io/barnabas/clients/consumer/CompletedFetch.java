@@ -3,16 +3,14 @@ package io.barnabas.clients.consumer;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.record.BatchReader;
-import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TimestampType;
+import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -164,12 +162,7 @@ final class CompletedFetch {
 
     /** Logs of old brokers may have older formats. They are rare, so they are converted. */
     private RecordBatch inNewestFormat(RecordBatch read) {
-        if (read.magic() == RecordBatch.CURRENT_MAGIC_VALUE) {
-            return read;
-        }
-        List<Record> old = new ArrayList<>();
-        read.iterator(buffers).forEachRemaining(old::add);
-        return MemoryRecords.withRecords(Compression.NONE, old).firstBatch();
+        return read.magic() == RecordBatch.CURRENT_MAGIC_VALUE ? read : UpConverter.convertStored(read, buffers);
     }
 
     private void ensureValid() {

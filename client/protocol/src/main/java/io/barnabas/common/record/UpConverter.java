@@ -1,6 +1,7 @@
 package io.barnabas.common.record;
 
 import io.barnabas.common.record.compression.BufferSupplier;
+import java.util.List;
 
 /**
  * Converts messages of magic 0 or 1, which producers before Kafka 0.11 send, to one batch of magic 2. Besides the new
@@ -40,6 +41,23 @@ public final class UpConverter {
         RecordBatch first = messages.firstBatch();
         Compression compression = target == null ? Compression.of(first.compressionType()) : target;
         return new UpConverter(first, compression, maxSize, buffers).convert(messages);
+    }
+
+    /**
+     * Converts a message of a log, and keeps its offsets. A compressed one is unpacked at once.
+     *
+     * @throws InvalidRecordException when it does not parse, is empty, or has offsets that no batch can have
+     */
+    public static RecordBatch convertStored(RecordBatch message, BufferSupplier buffers) {
+        List<Record> records = LegacyBatch.records(message, buffers);
+        if (records.isEmpty()) {
+            throw new InvalidRecordException("A compressed message contains no messages");
+        }
+        try {
+            return MemoryRecords.withRecords(Compression.NONE, records).firstBatch();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidRecordException(e.getMessage(), e);
+        }
     }
 
     private MemoryRecords convert(MemoryRecords messages) {

@@ -85,9 +85,7 @@ final class BatchSearch {
             return batch;
         }
         UpConverter.convert(new MemoryRecords(batch.buffer()), Compression.NONE, MAX_RECORD_BYTES, buffers);
-        List<Record> records = new ArrayList<>();
-        batch.iterator(buffers).forEachRemaining(records::add);
-        return MemoryRecords.withRecords(Compression.NONE, records).firstBatch();
+        return UpConverter.convertStored(batch, buffers);
     }
 
     private Message message(int partition, RecordBatch batch, BatchReader reader) {
