@@ -4,6 +4,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -171,6 +172,10 @@ public final class MessageReader {
             throw new SchemaException(field + " has " + length + " bytes, but text may have " + MAX_STRING_LENGTH);
         }
         String text = buffer.toString(buffer.readerIndex(), length, StandardCharsets.UTF_8);
+        // An invalid byte becomes a character of three bytes. Responses and records must be able to repeat the text.
+        if (length > MAX_STRING_LENGTH / 3 && ByteBufUtil.utf8Bytes(text) > MAX_STRING_LENGTH) {
+            throw new SchemaException(field + " is not valid UTF-8, and too long once its invalid bytes are replaced");
+        }
         buffer.skipBytes(length);
         return text;
     }
