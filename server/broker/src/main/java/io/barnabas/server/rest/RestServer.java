@@ -41,6 +41,7 @@ public record RestServer(URI url, Password credentials) {
     }
 
     private static ConfigException invalid(String setting) {
-        return new ConfigException(setting + " must be a URL such as http://localhost:8081");
+        return new ConfigException(
+                setting + " must be a URL such as http://host:port. Percent-encode a password in it");
     }
 }

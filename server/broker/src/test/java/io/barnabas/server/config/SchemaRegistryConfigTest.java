@@ -54,7 +54,7 @@ class SchemaRegistryConfigTest {
         List<String> refusals = config("confluent.schema.registry.url=alice:secret@localhost:8081")
                 .refusals();
         assertEquals(1, refusals.size());
-        assertTrue(refusals.get(0).contains("http://localhost:8081"), refusals.get(0));
+        assertTrue(refusals.get(0).contains("http://host:port"), refusals.get(0));
         assertFalse(refusals.get(0).contains("secret"), refusals.get(0));
     }
 

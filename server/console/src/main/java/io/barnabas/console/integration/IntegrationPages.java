@@ -1,5 +1,6 @@
 package io.barnabas.console.integration;
 
+import io.barnabas.common.config.ConfigException;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
@@ -8,6 +9,7 @@ import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.rest.RestClient;
 import io.barnabas.server.rest.RestServer;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,7 @@ public final class IntegrationPages {
                 SubjectPage.PATH,
                 new SubjectPage(registry, brokerId, templates),
                 Section.CONNECTORS.path(),
-                new ConnectorsPage(connect(config), brokerId, templates));
+                new ConnectorsPage(connect(config.getString(BarnabasConfigs.CONNECT_URL)), brokerId, templates));
     }
 
     private static JsonSource registry(KafkaConfig config) {
@@ -35,13 +37,18 @@ public final class IntegrationPages {
                 : new RestSource("The schema registry", registry.servers(), new RestClient(registry.tls()));
     }
 
-    private static JsonSource connect(KafkaConfig config) {
-        String url = config.getString(BarnabasConfigs.CONNECT_URL);
-        return url.isEmpty()
-                ? null
-                : new RestSource(
-                        "Kafka Connect",
-                        List.of(RestServer.parse(BarnabasConfigs.CONNECT_URL, url)),
-                        new RestClient(Optional.empty()));
+    /** Null without a URL. An invalid one fails only this page, because health checks and metrics share the listener. */
+    static JsonSource connect(String url) {
+        if (url.isEmpty()) {
+            return null;
+        }
+        try {
+            RestServer server = RestServer.parse(BarnabasConfigs.CONNECT_URL, url);
+            return new RestSource("Kafka Connect", List.of(server), new RestClient(Optional.empty()));
+        } catch (ConfigException e) {
+            return path -> {
+                throw new IOException(e.getMessage() + ".", e);
+            };
+        }
     }
 }

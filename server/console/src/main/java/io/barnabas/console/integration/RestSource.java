@@ -50,6 +50,8 @@ final class RestSource implements JsonSource {
             // The status says enough.
         }
         throw new IOException(name + " at " + server.url() + " answers with the HTTP status " + answer.status()
-                + ". Is the address right?");
+                + (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                        ? ". Is the broker's login right?"
+                        : ". Is the address right?"));
     }
 }

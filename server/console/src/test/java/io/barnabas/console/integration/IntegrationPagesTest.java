@@ -3,6 +3,7 @@ package io.barnabas.console.integration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Json;
@@ -34,6 +35,16 @@ class IntegrationPagesTest {
 
     private static String show(Page page, String... parameters) {
         return Html.visible(page.show(Html.request(parameters), USER));
+    }
+
+    @Test
+    void shouldFailOnlyThePageIfTheUrlOfConnectIsInvalid() {
+        JsonSource connect = IntegrationPages.connect("http://user:Se/cr@et@host:8083");
+
+        String message = assertThrows(IOException.class, () -> connect.get("/connectors"))
+                .getMessage();
+
+        assertTrue(message.contains("Percent-encode") && !message.contains("Se/cr"), message);
     }
 
     @Test
