@@ -22,7 +22,8 @@ public final class RecordLimits {
         maxBytes = MAX_BYTES_IN_BROKER;
     }
 
-    static void throwIfTooLarge(long unpackedBytes) {
+    /** @throws InvalidRecordException if this many bytes of one batch must not be on the heap */
+    public static void throwIfTooLarge(long unpackedBytes) {
         if (unpackedBytes > maxBytes) {
             throw new InvalidRecordException("Compressed data unpacks to " + unpackedBytes + " bytes. The limit is "
                     + maxBytes + " bytes. A broker's limit grows with the heap");

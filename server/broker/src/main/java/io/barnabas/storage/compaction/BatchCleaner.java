@@ -6,6 +6,7 @@ import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.RecordLimits;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.util.BitSet;
@@ -176,7 +177,11 @@ public final class BatchCleaner {
         } else if (batch.hasDeleteHorizonMs()) {
             builder.deleteHorizonMs(batch.baseTimestamp());
         }
-        forEachKept(batch, decision, builder::append);
+        forEachKept(batch, decision, record -> {
+            builder.append(record);
+            // The producer may have compressed far better than we do. Keeping its batch could bring a deleted key back.
+            RecordLimits.throwIfTooLarge((long) builder.writtenSizeInBytes() - batch.sizeInBytes());
+        });
         return builder.lastOffset(batch.lastOffset()).build().firstBatch();
     }
 
