@@ -39,6 +39,7 @@ public final class MessageReader {
     private int end;
     private int unknownTaggedFields;
     private int elementsLeft;
+    private int textBytesLeft = Integer.MAX_VALUE;
 
     /**
      * Reads like {@link #MessageReader(ByteBuf)}, but refuses a message with more than {@code maxElements} structs and strings in
@@ -58,6 +59,11 @@ public final class MessageReader {
     /** Reads a message that did not come from a connection, such as a record's key or value. */
     public MessageReader(ByteBuffer bytes) {
         this(Unpooled.wrappedBuffer(bytes));
+    }
+
+    /** Refuses a message with more bytes of text than this. Text is copied to the heap, and records are not. */
+    public void limitText(int maxBytes) {
+        textBytesLeft = maxBytes;
     }
 
     /** Bytes not read yet; inside a tagged field, those of the field. */
@@ -170,6 +176,10 @@ public final class MessageReader {
         }
         if (length > MAX_STRING_LENGTH) {
             throw new SchemaException(field + " has " + length + " bytes, but text may have " + MAX_STRING_LENGTH);
+        }
+        textBytesLeft -= length;
+        if (textBytesLeft < 0) {
+            throw new SchemaException("The message has too much text, at " + field);
         }
         String text = buffer.toString(buffer.readerIndex(), length, StandardCharsets.UTF_8);
         // An invalid byte becomes a character of three bytes. Responses and records must be able to repeat the text.

@@ -50,6 +50,15 @@ class MessageReaderTest {
     }
 
     @Test
+    void shouldLimitTheTextOfAllFieldsTogether() {
+        MessageReader reader = reader("00026162" + "00026364");
+        reader.limitText(3);
+
+        assertEquals("ab", reader.readString("first", false, false));
+        assertThrows(SchemaException.class, () -> reader.readString("second", false, false));
+    }
+
+    @Test
     void shouldReadNumbersHighByteFirst() {
         // Given
         MessageReader reader =

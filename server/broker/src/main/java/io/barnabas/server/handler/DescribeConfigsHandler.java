@@ -21,7 +21,10 @@ import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.DescribedConfig;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -58,7 +61,12 @@ public final class DescribeConfigsHandler implements RequestHandler<DescribeConf
     public void handle(RequestContext context, DescribeConfigsRequestData request) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         List<CompletableFuture<Void>> descriptions = new ArrayList<>();
+        Set<Map.Entry<Byte, String>> answered = new HashSet<>();
         for (DescribeConfigsResource resource : request.resources()) {
+            // Otherwise each repetition of a few bytes would add kilobytes to the response.
+            if (!answered.add(Map.entry(resource.resourceType(), resource.resourceName()))) {
+                continue;
+            }
             DescribeConfigsResult result = new DescribeConfigsResult()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());

@@ -104,6 +104,10 @@ final class RequestDispatcher {
         int bytes = frame.readableBytes();
         int maxElements = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS : handler.maxRequestElements();
         MessageReader reader = new MessageReader(frame, maxElements);
+        if (!handler.apiKey().clusterAction) {
+            // A Produce may be larger only because of its records.
+            reader.limitText(RequestHandler.DEFAULT_MAX_REQUEST_BYTES);
+        }
         RequestHeader header = RequestHeader.read(reader);
         int bodyBytes = reader.remaining();
         ApiMessage message = ApiMessages.newRequest(handler.apiKey());

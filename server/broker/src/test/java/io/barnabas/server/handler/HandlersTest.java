@@ -433,8 +433,10 @@ class HandlersTest {
                         .setResourceType((byte) type)
                         .setResourceName(name)
                         .setConfigurationKeys(null));
+        request.resources().add(request.resources().get(0));
         DescribeConfigsResponseData response =
                 ask(ApiKeys.DESCRIBE_CONFIGS, 4, request).response();
+        assertEquals(1, response.results().size(), "a resource that is named twice is answered once");
         return response.results().get(0);
     }
 
