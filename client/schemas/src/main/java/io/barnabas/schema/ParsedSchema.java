@@ -4,6 +4,9 @@ import java.util.List;
 
 /** A valid schema. */
 public interface ParsedSchema {
+    /** The longest name of a type, namespace or package. Parsers repeat it in the full name of every type inside. */
+    int MAX_NAME_CHARS = 500;
+
     SchemaType type();
 
     /** The text without optional white space. The registry stores it, and two schemas with the same text are the same schema. */

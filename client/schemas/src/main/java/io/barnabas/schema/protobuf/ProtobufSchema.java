@@ -10,6 +10,7 @@ import com.squareup.wire.schema.Type;
 import com.squareup.wire.schema.internal.SchemaEncoder;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import com.squareup.wire.schema.internal.parser.ProtoParser;
+import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaText;
@@ -54,9 +55,21 @@ public record ProtobufSchema(Schema types, String canonicalText) implements Pars
         if (text.isBlank()) {
             throw new IllegalArgumentException("it is empty");
         }
-        return BASE64.matcher(text).matches()
+        ProtoFileElement file = BASE64.matcher(text).matches()
                 ? DescriptorReader.read(path, text)
                 : ProtoParser.Companion.parse(Location.get(path), text);
+        throwIfLongName(
+                file.getPackageName() == null ? 0 : file.getPackageName().length(), file.getTypes());
+        return file;
+    }
+
+    private static void throwIfLongName(int outerChars, List<TypeElement> types) {
+        if (outerChars > MAX_NAME_CHARS) {
+            throw new IllegalArgumentException("a full name has more than " + MAX_NAME_CHARS + " characters");
+        }
+        for (TypeElement type : types) {
+            throwIfLongName(outerChars + 1 + type.getName().length(), type.getNestedTypes());
+        }
     }
 
     private static String withoutHeader(String text) {

@@ -108,16 +108,16 @@ class RecordTextTest {
         assertEquals("\"ab\"", json(SchemaText.of(SchemaType.AVRO, "\"bytes\""), new byte[] {'a', 'b'}));
     }
 
-    /** LONG stands for a name of 1,000 characters. The record is its start, 2,000 times its element, and its end. */
+    /** LONG stands for a name of 400 characters. The record is its start, 4,000 times its element, and its end. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
                     """
-            AVRO | {'type':'array','items':{'type':'record','name':'R','fields':[{'name':'LONG','type':'null'}]}} | a01f | `` | 00
-            AVRO | {'type':'array','items':{'type':'enum','name':'E','symbols':['LONG']}} | a01f | 00 | 00
-            AVRO | {'type':'array','items':[{'type':'fixed','name':'LONG','size':0}]} | a01f | 00 | 00
+            AVRO | {'type':'array','items':{'type':'record','name':'R','fields':[{'name':'LONG','type':'null'}]}} | c03e | `` | 00
+            AVRO | {'type':'array','items':{'type':'enum','name':'E','symbols':['LONG']}} | c03e | 00 | 00
+            AVRO | {'type':'array','items':[{'type':'fixed','name':'LONG','size':0}]} | c03e | 00 | 00
             AVRO | {'type':'array','items':'null'} | 80ea49 | `` | 00
             PROTOBUF | syntax='proto3'; message M { repeated M m = 1; int32 LONG = 2; } | 00 | 0a00 | ``
             PROTOBUF | syntax='proto3'; message M { repeated M m = 1; optional int32 LONG = 2; } | 00 | 0a021001 | ``
@@ -125,8 +125,8 @@ class RecordTextTest {
             """)
     void shouldLimitTheJsonOfTheConsole(SchemaType type, String schema, String start, String element, String end) {
         // Given
-        SchemaText text = SchemaText.of(type, schema.replace('\'', '"').replace("LONG", "n".repeat(1_000)));
-        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex(start + element.repeat(2_000) + end));
+        SchemaText text = SchemaText.of(type, schema.replace('\'', '"').replace("LONG", "n".repeat(400)));
+        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
 
         // When
         RecordFormatException cut =
