@@ -21,9 +21,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code /config} in the store. A change and its notification are one transaction. */
 public final class StoreConfigStore implements ConfigStore {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreConfigStore.class);
     private static final int MAX_ATTEMPTS = 10;
 
     private final MetadataStore store;
@@ -95,13 +98,26 @@ public final class StoreConfigStore implements ConfigStore {
                             .forEach(entity -> reads.put(
                                     entity,
                                     stored(entity, withExtras.contains(entity.name()))
-                                            .thenApply(Stored::configs)));
+                                            .thenApply(StoreConfigStore::configsAmongAll)));
                     return Futures.all(reads.values()).thenApply(nothing -> {
                         Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();
                         reads.forEach((entity, read) -> all.put(entity, read.join()));
                         return all;
                     });
                 });
+    }
+
+    /** A user with invalid data has no credentials. It must not keep the removed password of another one alive. */
+    private static Map<String, String> configsAmongAll(Stored stored) {
+        try {
+            return stored.configs();
+        } catch (IllegalArgumentException e) {
+            if (!stored.entity().type().equals("users")) {
+                throw e;
+            }
+            LOG.error("Ignoring the credentials and quotas of {}, because its znode is invalid", stored.entity());
+            return Map.of();
+        }
     }
 
     @Override

@@ -56,7 +56,13 @@ public final class UserCredentials implements ConfigChangeListener {
                 || entity.name().equals(ConfigEntity.DEFAULT)) {
             return;
         }
-        String user = Sanitizer.desanitize(entity.name());
+        String user;
+        try {
+            user = Sanitizer.desanitize(entity.name());
+        } catch (IllegalArgumentException e) {
+            LOG.error("Ignoring the credentials of {}, because the name is not URL-encoded", entity);
+            return;
+        }
         Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
         for (ScramMechanism mechanism : ScramMechanism.values()) {
             String text = configs.get(mechanism.mechanismName());

@@ -60,6 +60,7 @@ class UserCredentialsTest {
         credentials.start().join();
         assertNotNull(credentials.find("deleted", SCRAM));
         store.users.clear();
+        store.users.put(new ConfigEntity("users/a%zz"), Map.of());
         store.put("changed", new byte[] {2});
         store.put("new@example.com", new byte[] {1});
         // When
