@@ -36,12 +36,12 @@ public final class ListenerChoice {
         if (name.isEmpty()) {
             doubt = "it is not clear which Kafka listener has their users";
         } else if (http.securedLike().isEmpty()
-                && !security.authenticates()
+                && (!security.authenticates() || present.size() > 1)
                 && !isLocal(http.host())
                 && config.listener(name)
                         .filter(listener -> isLocal(listener.host()))
                         .isPresent()) {
-            doubt = "other machines could read them without a login, but cannot reach listener " + name;
+            doubt = "other machines could reach them, but not listener " + name;
         } else {
             doubt = null;
         }

@@ -38,6 +38,7 @@ class ListenerChoiceTest {
         "TLS MTLS, 127.0.0.1:0, MTLS",
         "TLS SASL, 127.0.0.1:0, SASL",
         "MTLS SASL, 127.0.0.1:0, SASL",
+        "MTLS SASL, 0.0.0.0:0, off",
         "OPEN OPTIONAL SASL, 127.0.0.1:0, SASL",
         "MTLS OPEN, 127.0.0.1:0, off",
         "OPEN MTLS SASL, 127.0.0.1:0, off",
