@@ -9,8 +9,8 @@ public final class UrlSecrets {
     /** In an address that a user wrote, the scheme may be missing, and a password may contain spaces and commas. */
     private static final Pattern LOGIN_IN_ADDRESS = Pattern.compile("(?s)^((?:\\w+://)?).*(?=@)");
 
-    private static final Pattern PARAMETER =
-            Pattern.compile("(?i)([?&;][\\w.-]*(?:password|pwd|secret|token|key|sig|signature)=)[^&;\\s\"]+");
+    private static final Pattern PARAMETER = Pattern.compile(
+            "(?i)([?&;][\\w.-]*(?:pass|passwd|password|pwd|auth|credentials?|secret|token|key|sig|signature)=)[^&;\\s\"]+");
 
     private UrlSecrets() {}
 

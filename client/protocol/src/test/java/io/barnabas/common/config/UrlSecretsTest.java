@@ -13,6 +13,7 @@ class UrlSecretsTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "http://host/?passwd=x&auth=y|http://host/?passwd=[hidden]&auth=[hidden]",
                 "at http://me:p@s/s@host/a, as a@B|at http://[hidden]@host/a, as a@B",
                 "http://a:b@one,http://two,https://c:d@three|http://[hidden]@one,http://two,https://[hidden]@three",
                 "jdbc:mysql://db/x?user=me&password=pencil&ssl=1|jdbc:mysql://db/x?user=me&password=[hidden]&ssl=1",
