@@ -30,7 +30,8 @@ public final class RegistryConfig {
     private static final String ENGINE = "ssl.engine.factory.class";
 
     /** Settings of Confluent's registry that add authentication, authorization, TLS, limits or protections for browsers. */
-    private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths).*"
+    private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths"
+            + "|inter\\.instance\\.listener\\.name$|(schema|subject)\\.search\\.\\w+\\.limit$).*"
             + "(auth|ssl|secur|initializor|extension|public\\.key|listener\\.|\\.limit|dos\\.filter"
             + "|csrf|sni\\.|hsts|nosniff|http\\.headers|reject\\.)");
 

@@ -114,6 +114,14 @@ class RegistryConfigTest {
     }
 
     @Test
+    void shouldAcceptUnknownSettingsThatOnlyLookLikeProtections() {
+        for (String name :
+                List.of("inter.instance.listener.name", "schema.search.default.limit", "subject.search.max.limit")) {
+            assertEquals(Set.of(name), config(name, "1").unknown());
+        }
+    }
+
+    @Test
     void shouldRefuseExtensions() {
         ConfigException failure = assertThrows(ConfigException.class, () -> config("resource.extension.class", "a.B"));
         assertTrue(failure.getMessage().contains("extensions"), failure.getMessage());
