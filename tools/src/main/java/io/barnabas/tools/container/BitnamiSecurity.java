@@ -68,7 +68,7 @@ final class BitnamiSecurity {
         }
         Map<String, String> users = Jaas.users(variables, "KAFKA_CLIENT", "user");
         String options = "";
-        if (listener.name().equalsIgnoreCase(settings.getOrDefault("inter.broker.listener.name", "INTERNAL"))
+        if (listener.name().equalsIgnoreCase(interBrokerListener())
                 && mechanism.equals(settings.get("sasl.mechanism.inter.broker.protocol"))) {
             String password = variables.get(BROKER_PASSWORD, "");
             if (!password.isEmpty()) {
@@ -90,6 +90,11 @@ final class BitnamiSecurity {
                     : "plain.PlainLoginModule required" + options + Jaas.accounts(users, " ");
             settings.put(key, Container.escaped(MODULES + entry + ";"));
         }
+    }
+
+    private String interBrokerListener() {
+        return settings.getOrDefault(
+                "inter.broker.listener.name", settings.getOrDefault("security.inter.broker.protocol", "INTERNAL"));
     }
 
     private static TerseException noDefault(String variable, Listener listener) {
@@ -117,11 +122,7 @@ final class BitnamiSecurity {
                         "KAFKA_TLS_TRUSTSTORE_FILE",
                         certificates.resolve("kafka.truststore." + ending).toString()));
         settings.putIfAbsent("ssl.truststore.type", type);
-        settings.putIfAbsent("ssl.client.auth", variables.get("KAFKA_TLS_CLIENT_AUTH", "required"));
-        String clientAuth = variables.get("KAFKA_TLS_" + listener.name() + "_CLIENT_AUTH", "");
-        if (!clientAuth.isEmpty()) {
-            settings.putIfAbsent(listener.key("ssl.client.auth"), clientAuth);
-        }
+        addClientAuth(listener);
         String password = Container.escaped(variables.get("KAFKA_CERTIFICATE_PASSWORD", ""));
         if (!password.isEmpty()) {
             settings.putIfAbsent("ssl.key.password", password);
@@ -129,6 +130,18 @@ final class BitnamiSecurity {
                 settings.putIfAbsent("ssl.keystore.password", password);
                 settings.putIfAbsent("ssl.truststore.password", password);
             }
+        }
+    }
+
+    private void addClientAuth(Listener listener) {
+        settings.putIfAbsent("ssl.client.auth", variables.get("KAFKA_TLS_CLIENT_AUTH", "required"));
+        String clientAuth = variables.get("KAFKA_TLS_" + listener.name() + "_CLIENT_AUTH", "");
+        if (clientAuth.isEmpty() && listener.usesSasl()) {
+            // SASL_SSL ignores the setting for all listeners.
+            clientAuth = variables.get("KAFKA_TLS_CLIENT_AUTH", "");
+        }
+        if (!clientAuth.isEmpty()) {
+            settings.putIfAbsent(listener.key("ssl.client.auth"), clientAuth);
         }
     }
 

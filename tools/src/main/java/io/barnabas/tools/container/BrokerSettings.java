@@ -37,6 +37,13 @@ final class BrokerSettings {
     private static final Pattern KRAFT = Pattern.compile("process\\.roles|node\\.id|controller\\.(quorum|listener)\\..*"
             + "|sasl\\.mechanism\\.controller\\.protocol|early\\.start\\.listeners|metadata\\..*");
 
+    /**
+     * SASL_PLAINTEXT or SASL_SSL as the name of a listener, whose underscore has become a dot. It is not the beginning of an
+     * {@code ssl.*} setting of a listener named SASL.
+     */
+    private static final Pattern SASL_PROTOCOL = Pattern.compile("sasl\\.(plaintext|ssl)(?!\\.(key|trust|client\\.auth"
+            + "|cipher|enabled|endpoint|engine|principal\\.mapping|protocol|provider|secure))");
+
     private final Container container;
     private final Variables variables;
     private final Map<String, String> settings = new TreeMap<>();
@@ -86,13 +93,13 @@ final class BrokerSettings {
     }
 
     private void readVariables() {
-        settings.putAll(variables.properties("KAFKA_", NO_SETTING));
+        for (String prefix : List.of("KAFKA_", "KAFKA_CFG_")) {
+            variables
+                    .properties(prefix, NO_SETTING)
+                    .forEach((name, value) ->
+                            settings.put(SASL_PROTOCOL.matcher(name).replaceFirst("sasl_$1"), value));
+        }
         boolean fromBitnami = variables.has("KAFKA_CFG_.*|ALLOW_PLAINTEXT_LISTENER|KAFKA_ENABLE_KRAFT");
-        // These variables cannot express the underscores of two security protocols.
-        variables
-                .properties("KAFKA_CFG_", NO_SETTING)
-                .forEach((name, value) -> settings.put(
-                        name.replace("sasl.ssl", "sasl_ssl").replace("sasl.plaintext", "sasl_plaintext"), value));
         for (String socket : variables.startingWith("KAFKA_").keySet()) {
             if (socket.matches("(CFG_)?ZOOKEEPER_CLIENT_?CNXN_?SOCKET")) {
                 settings.put("zookeeper.clientCnxnSocket", variables.get("KAFKA_" + socket));

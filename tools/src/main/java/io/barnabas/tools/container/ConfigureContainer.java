@@ -31,9 +31,9 @@ public final class ConfigureContainer {
     /** The variables of each role begin like this. */
     private static final Map<String, String> PREFIXES = Map.of(
             "broker",
-            "KAFKA",
+            "KAFKA|ALLOW_PLAINTEXT",
             "zookeeper",
-            "ZOO|ZOOKEEPER",
+            "ZOO|ZOOKEEPER|ALLOW_ANONYMOUS",
             "schema-registry",
             "SCHEMA_REGISTRY",
             "connect",
@@ -75,6 +75,10 @@ public final class ConfigureContainer {
                             + "'. It can be broker, zookeeper, schema-registry or connect.");
             }
             variables.throwIfProtectionIsUnread(PREFIXES.get(role));
+            if (container.has(Container.CONFIGURATION + "/" + ZooKeeperSettings.FILE)) {
+                // A broker's container also runs ZooKeeper if that replaces a KRaft controller.
+                variables.throwIfProtectionIsUnread(PREFIXES.get("zookeeper"));
+            }
             writeLog4j();
         } catch (TerseException e) {
             // Scripts of users call "launch" without looking at the exit code of "configure".

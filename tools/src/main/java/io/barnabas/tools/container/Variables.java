@@ -92,14 +92,21 @@ final class Variables {
      */
     void throwIfProtectionIsUnread(String prefixes) {
         List<String> names = values.keySet().stream()
-                .filter(name -> name.matches("(" + prefixes + ")_.*") && protects(name) && !read.contains(name))
+                .filter(name -> name.matches("(" + prefixes + ")_.*") && !read.contains(name))
                 .filter(name -> !OF_COMMANDS.matcher(name).matches())
-                .filter(name -> !values.get(name).matches(OFF + "|none|plaintext"))
+                .filter(this::asksForProtection)
                 .toList();
         if (!names.isEmpty()) {
             throw new TerseException(String.join(", ", names) + " would have no effect, so the container does not"
                     + " start. Remove each, or set the protection up as docs/containers.md describes.");
         }
+    }
+
+    private boolean asksForProtection(String name) {
+        String value = values.get(name).strip();
+        // A variable that allows something protects when it is off.
+        return (name.contains("ALLOW_") && OFF.matcher(value).matches())
+                || (protects(name) && !value.matches(OFF + "|none|plaintext"));
     }
 
     /** Whether a variable with this pattern as its whole name is set. */

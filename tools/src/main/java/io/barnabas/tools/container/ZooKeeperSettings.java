@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** The settings of a ZooKeeper server from ZOOKEEPER_* (cp-zookeeper) and ZOO_* (zookeeper and bitnami/zookeeper). */
 final class ZooKeeperSettings {
-    private static final String FILE = "zookeeper.properties";
+    static final String FILE = "zookeeper.properties";
     private static final String CLIENT_PORT = "clientPort";
     private static final String REQUIRE_SASL = "sessionRequireClientSASLAuth";
     private static final String PROVIDER = "AUTH_PROVIDER_";
@@ -188,6 +188,7 @@ final class ZooKeeperSettings {
                 .strip();
         String[] servers = list.split(list.contains("server.") ? "\\s+" : "[;,\\s]+");
         if (servers.length < 2) {
+            addClientAddress(list);
             return;
         }
         String id = variables.get("ZOOKEEPER_SERVER_ID", variables.get("ZOO_SERVER_ID", variables.get("ZOO_MY_ID")));
@@ -206,18 +207,28 @@ final class ZooKeeperSettings {
                 number = server.substring(withId + 2);
                 server = server.substring(0, withId);
             }
-            // The port for clients has a property of its own.
-            String[] addressAndPort = server.split(";");
-            if (addressAndPort.length > 1 && number.equals(id)) {
-                settings.put(CLIENT_PORT, addressAndPort[1].substring(addressAndPort[1].lastIndexOf(':') + 1));
+            if (number.equals(id)) {
+                addClientAddress(server);
             }
-            settings.put("server." + number, addressAndPort[0]);
+            settings.put("server." + number, server.split(";", -1)[0]);
         }
         if (!settings.containsKey("server." + id)) {
             throw new TerseException(
                     "The id of this ZooKeeper server is " + id + ", but its list of servers does not have it: " + list);
         }
         joinEnsemble(id);
+    }
+
+    /** This server's entry may end in {@code ;port} or {@code ;host:port} for clients. These have properties of their own. */
+    private void addClientAddress(String server) {
+        String[] parts = server.split(";", -1);
+        if (parts.length > 1 && !parts[1].isEmpty()) {
+            int colon = parts[1].lastIndexOf(':');
+            settings.put(CLIENT_PORT, parts[1].substring(colon + 1));
+            if (colon > 0) {
+                settings.put("clientPortAddress", parts[1].substring(0, colon));
+            }
+        }
     }
 
     private void joinEnsemble(String id) throws IOException {

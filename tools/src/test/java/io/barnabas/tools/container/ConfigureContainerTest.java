@@ -114,7 +114,7 @@ class ConfigureContainerTest {
         Files.writeString(mounted, "zookeeper.connect=zk:2181\nlog.dirs=/data\nsuper.users=a\\\\b\n");
 
         // When
-        configure(Map.of("KAFKA_CFG_ZOOKEEPER_CONNECT", "other:2181"));
+        configure(Map.of("KAFKA_CFG_ZOOKEEPER_CONNECT", "other:2181", "ALLOW_PLAINTEXT_LISTENER", "yes"));
 
         // Then
         String settings = written();
@@ -202,6 +202,8 @@ class ConfigureContainerTest {
                 "KAFKA_ZOOKEEPER_USER=a KAFKA_CFG_BROKER_ID=1 KAFKA_OPTS=-Djava.security.auth.login.config=/other",
                 "ALLOW_PLAINTEXT_LISTENER=no KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181",
                 "ALLOW_ANONYMOUS_LOGIN=no",
+                "ALLOW_ANONYMOUS_LOGIN=no KAFKA_NODE_ID=1",
+                "ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=a ZOO_SERVER_PASSWORDS=x KAFKA_CFG_NODE_ID=1",
                 "ZOO_ENABLE_AUTH=on",
                 "ZOO_ENABLE_AUTH=yes",
                 "ZOO_SERVER_USERS=kafka",
@@ -217,19 +219,50 @@ class ConfigureContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/conf/zoo.cfg, ZOO_ENABLE_AUTH", "/bitnami/kafka/config/server.properties, KAFKA_CFG_ZOOKEEPER_SET_ACL"
+    @CsvSource({
+        "/conf/zoo.cfg, ZOO_ENABLE_AUTH, true",
+        "/conf/zoo.cfg, ALLOW_ANONYMOUS_LOGIN, no",
+        "/bitnami/kafka/config/server.properties, KAFKA_CFG_ZOOKEEPER_SET_ACL, true",
+        "/bitnami/kafka/config/server.properties, ALLOW_PLAINTEXT_LISTENER, no",
+        "/bitnami/kafka/config/server.properties, KAFKA_CFG_ALLOW_EVERYONE_IF_NO_ACL_FOUND, false"
     })
-    void shouldNotStartIfAMountedFileHidesAProtection(String file, String variable) throws IOException {
+    void shouldNotStartIfAMountedFileHidesAProtection(String file, String variable, String value) throws IOException {
         Files.createDirectories(inContainer(file).getParent());
         Files.createFile(inContainer(file));
 
-        assertRefused(variable + "=true", variable);
+        assertRefused(variable + "=" + value, variable);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    clientPortAddress=127.0.0.1 | ZOO_SERVERS=server.1=a:2888:3888;127.0.0.1:2181
+                    clientPortAddress=a | ZOO_SERVERS=server.1=a:2888:3888;a:2181\tserver.2=b:2888:3888;b:2181
+                    listener.name.sasl_ssl.ssl.client.auth=required | KAFKA_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH=required
+                    listener.name.sasl.ssl.client.auth=required | KAFKA_LISTENER_NAME_SASL_SSL_CLIENT_AUTH=required
+                    listener.name.sasl_ssl.ssl.client.auth=required | KAFKA_TLS_CLIENT_AUTH=required \
+                    KAFKA_CFG_LISTENERS=SASL_SSL://:9092 KAFKA_CLIENT_PASSWORDS=x
+                    username="b" password="y" | KAFKA_INTER_BROKER_USER=b KAFKA_INTER_BROKER_PASSWORD=y \
+                    KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092 KAFKA_CFG_SECURITY_INTER_BROKER_PROTOCOL=SASL_PLAINTEXT \
+                    KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN
+                    zookeeper.connect=zk:2181 | KAFKA_ZOOKEEPER_CONNECT=zk:2181 ZOO_ENABLE_AUTH=yes ALLOW_ANONYMOUS_LOGIN=no
+                    """)
+    void shouldApplyAProtection(String setting, String variables) throws IOException {
+        configure(environment(variables));
+
+        assertTrue(written().contains(setting), written());
+    }
+
+    private static Map<String, String> environment(String variables) {
+        return Arrays.stream(variables.split(" "))
+                .map(variable -> variable.split("=", 2))
+                .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
     }
 
     private void assertRefused(String variables, String message) {
-        Map<String, String> environment = Arrays.stream(variables.split(" "))
-                .map(variable -> variable.split("=", 2))
-                .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
+        Map<String, String> environment = environment(variables);
 
         TerseException failure = assertThrows(TerseException.class, () -> configure(environment));
 
