@@ -22,7 +22,8 @@ final class ResponseEncoder {
      * Writes a response, without flushing. Nothing has been written when this throws.
      *
      * @return the size of the response without its length, bytes
-     * @throws RuntimeException when the response cannot be written in this version: a bug of its handler
+     * @throws RuntimeException when the response cannot be written in this version, which is a bug of its handler, or when
+     *     its records have left their file
      */
     int write(Channel channel, ResponseHeader header, ApiMessage body, short version) {
         int api = body.apiKey();

@@ -1,11 +1,11 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.Records;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -77,7 +77,8 @@ final class ResponseWriter extends MessageWriter {
             while (remaining > 0) {
                 int read = buffer().writeBytes(file.channel(), position, remaining);
                 if (read < 0) {
-                    throw new EOFException("log segment ends at " + position + ", " + remaining + " bytes short");
+                    // The log was closed or truncated after the read, as during a shutdown. The client retries.
+                    throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
                 }
                 position += read;
                 remaining -= read;

@@ -2,18 +2,23 @@ package io.barnabas.server.network;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.network.NetworkTransport;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.ResponseHeader;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.common.security.SecurityProtocol;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -129,6 +134,22 @@ class SendfileTest {
                 assertTrue(file.isOpen());
             }
         }
+    }
+
+    /** A fetch that waits during a shutdown ends after its log was closed. */
+    @Test
+    void shouldGiveARetriableErrorIfAFileIsClosedBeforeItIsCopied() throws IOException {
+        // Given
+        FileChannel file = file(content(100));
+        file.close();
+        FetchResponseData response = response(List.of(new FileRecords(file, 0, 100)));
+
+        // When
+        ApiException refusal = assertThrows(ApiException.class, () -> new ResponseEncoder()
+                .write(new EmbeddedChannel(), new ResponseHeader(1, (short) 1), response, VERSION));
+
+        // Then
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, refusal.error());
     }
 
     @Test
