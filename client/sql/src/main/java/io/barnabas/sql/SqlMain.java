@@ -38,6 +38,8 @@ public final class SqlMain extends BaseCommand {
     }
 
     public static void main(String[] args) {
+        // At the exit, Flink may close Pekko's class loader before this hook runs. It would then print a stack trace.
+        System.setProperty("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook", "off");
         PrintStream out = new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)), false, StandardCharsets.UTF_8);
         exit(new SqlMain(out, System.err), args);
