@@ -5,8 +5,8 @@ import io.barnabas.clients.serialization.SerializationException;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.RecordFormatException;
-import io.barnabas.schema.serde.RecordHeader;
 import io.barnabas.schema.serde.RecordText;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.util.Map;
 
 /**
@@ -36,7 +36,7 @@ final class AvroMessageFormatter {
                 RecordText.Decoded decoded = text.decode(data);
                 return printsIds ? decoded.json() + separator + decoded.schemaId() : decoded.json();
             } catch (RecordFormatException | SchemaRegistryException e) {
-                throw new SerializationException(e.getMessage() + (RecordHeader.isPresent(data) ? "" : PLAIN_DATA));
+                throw new SerializationException(e.getMessage() + (SchemaPrefix.isPresent(data) ? "" : PLAIN_DATA));
             }
         };
         return new DefaultMessageFormatter(settings, deserializer);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -77,7 +78,7 @@ final class AvroMessageReader implements MessageReader {
             return (topic, text) -> text;
         }
         String id = settings.get(part + ".schema.id");
-        SchemaText text = id == null ? schema(part) : registry.byId(Integer.parseInt(id.trim()));
+        SchemaText text = id == null ? schema(part) : registry.byId(SchemaId.of(Integer.parseInt(id.trim())));
         if (text.type() != SchemaType.AVRO) {
             throw new IllegalArgumentException("The schema " + id + " is not an Avro schema but " + text.type());
         }

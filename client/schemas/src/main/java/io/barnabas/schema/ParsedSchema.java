@@ -1,6 +1,8 @@
 package io.barnabas.schema;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** A valid schema. */
 public interface ParsedSchema {
@@ -11,6 +13,38 @@ public interface ParsedSchema {
 
     /** The text without optional white space. The registry stores it, and two schemas with the same text are the same schema. */
     String canonicalText();
+
+    /** What {@code normalize=true} stores: also the same for schemas that differ only in an order or spelling without meaning. */
+    default String normalizedText() {
+        return canonicalText();
+    }
+
+    /**
+     * Applies the rules that hold only for new schemas. A stored one must stay readable, whichever registry accepted it.
+     *
+     * @throws InvalidSchemaException if it must not be registered
+     */
+    default void validateAsNew() throws InvalidSchemaException {}
+
+    /** The names of the fields of the outermost record or object, or of all outermost messages. */
+    default Set<String> topLevelFields() {
+        return Set.of();
+    }
+
+    /** The tags that the text itself has, such as {@code PII}, in the order of the text. Only parts with tags are listed. */
+    default Map<SchemaEntity, Set<String>> tags() {
+        return Map.of();
+    }
+
+    /**
+     * The canonical text with other tags. Those to add are applied first.
+     *
+     * @throws InvalidSchemaException if the schema has no such part
+     */
+    default String withTags(Map<SchemaEntity, Set<String>> toAdd, Map<SchemaEntity, Set<String>> toRemove)
+            throws InvalidSchemaException {
+        return canonicalText();
+    }
 
     /**
      * Why records that were written with another schema cannot be read with this one.

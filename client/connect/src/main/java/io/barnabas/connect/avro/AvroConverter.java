@@ -2,6 +2,7 @@ package io.barnabas.connect.avro;
 
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
@@ -10,7 +11,7 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.AvroSubjects;
 import io.barnabas.schema.serde.RecordFormatException;
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.schema.serde.SubjectNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class AvroConverter implements Converter {
     private static final int CACHED_SCHEMAS = 1000;
 
     private final BoundedCache<TopicSchema, WriterSchema> writers = new BoundedCache<>(CACHED_SCHEMAS);
-    private final BoundedCache<Integer, ReaderSchema> readers = new BoundedCache<>(CACHED_SCHEMAS);
+    private final BoundedCache<SchemaId, ReaderSchema> readers = new BoundedCache<>(CACHED_SCHEMAS);
     private SchemaRegistryClient registry;
     private AvroSubjects subjects;
     private SubjectNames subjectNames;
@@ -125,12 +126,12 @@ public final class AvroConverter implements Converter {
         if (data == null) {
             return SchemaAndValue.NULL;
         }
-        if (!RecordHeader.isPresent(data)) {
+        if (!SchemaPrefix.isPresent(data)) {
             throw new DataException("A record of topic " + topic
                     + " was not written with a schema of the registry. Use the converter that fits its format");
         }
         try {
-            ReaderSchema reader = reader(RecordHeader.schemaId(data));
+            ReaderSchema reader = reader(SchemaPrefix.schemaId(data));
             Object value = new AvroReader(AvroFraming.unwrap(reader.avro(), data)).read(reader.avro(), reader.schema());
             return new SchemaAndValue(reader.schema(), value);
         } catch (SchemaRegistryException e) {
@@ -140,7 +141,7 @@ public final class AvroConverter implements Converter {
         }
     }
 
-    private ReaderSchema reader(int id) {
+    private ReaderSchema reader(SchemaId id) {
         ReaderSchema reader = readers.get(id);
         if (reader == null) {
             SchemaText text = registry.byId(id);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -234,7 +234,8 @@ class AvroConverterTest {
                 .read(
                         null,
                         DecoderFactory.get()
-                                .binaryDecoder(data, RecordHeader.BYTES, data.length - RecordHeader.BYTES, null));
+                                .binaryDecoder(
+                                        data, SchemaPrefix.size(data), data.length - SchemaPrefix.size(data), null));
         assertEquals("{\"a\": \"x\", \"m\": [{\"key\": 1, \"value\": 2}], \"b\": \"A\"}", record.toString());
     }
 
@@ -245,7 +246,7 @@ class AvroConverterTest {
                 + "{\"name\":\"e\",\"type\":{\"type\":\"enum\",\"name\":\"E\",\"symbols\":[\"A\",\"B\"]}},"
                 + "{\"name\":\"f\",\"type\":{\"type\":\"fixed\",\"name\":\"F\",\"size\":1}}]}");
 
-        SchemaAndValue record = converter().toConnectData("t", RecordHeader.prepend(1, new byte[] {4, 2, 'x', 2, 9}));
+        SchemaAndValue record = converter().toConnectData("t", SchemaPrefix.prepend(1, new byte[] {4, 2, 'x', 2, 9}));
 
         Struct struct = (Struct) record.value();
         assertEquals("x", struct.getStruct("u").getString("string"));
@@ -285,8 +286,8 @@ class AvroConverterTest {
         assertTrue(registry.schemas.get(0).contains("\"connect.name\":\"my-server.R\""));
         assertThrows(
                 DataException.class, () -> converter().toConnectData("t", "plain".getBytes(StandardCharsets.UTF_8)));
-        assertThrows(DataException.class, () -> converter().toConnectData("t", RecordHeader.prepend(99, new byte[0])));
-        assertThrows(DataException.class, () -> converter().toConnectData("t", RecordHeader.prepend(1, new byte[0])));
+        assertThrows(DataException.class, () -> converter().toConnectData("t", SchemaPrefix.prepend(99, new byte[0])));
+        assertThrows(DataException.class, () -> converter().toConnectData("t", SchemaPrefix.prepend(1, new byte[0])));
         assertThrows(ConfigException.class, () -> converter("schema.registry.url", ""));
         AvroConverter unreachable = converter();
         registry.close();
@@ -344,7 +345,7 @@ class AvroConverterTest {
         String field = "{'name':'a','type':{'type':'array','items':" + items + "},'default':" + avroDefault + "}";
         addRecordSchema(field);
 
-        SchemaAndValue record = converter().toConnectData("t", RecordHeader.prepend(1, new byte[] {0}));
+        SchemaAndValue record = converter().toConnectData("t", SchemaPrefix.prepend(1, new byte[] {0}));
 
         assertEquals(List.of(), ((Struct) record.value()).get("a"));
         assertEquals(

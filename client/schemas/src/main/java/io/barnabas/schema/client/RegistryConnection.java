@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -20,6 +22,8 @@ final class RegistryConnection {
     private static final int MAX_RESPONSE_BYTES = 32 << 20;
     private static final int DEFAULT_CONNECT_TIMEOUT_MS = 10_000;
     private static final int DEFAULT_READ_TIMEOUT_MS = 30_000;
+    private static final long FIRST_BACKOFF_MS = 100;
+    private static final long MAX_BACKOFF_MS = 2_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<RegistrySettings.Address> addresses;
@@ -27,10 +31,14 @@ final class RegistryConnection {
     private final boolean verifiesHostName;
     private final int connectTimeoutMs;
     private final int readTimeoutMs;
+    private final Duration patience;
+    private final Consumer<String> notices;
     /** The index of the address that answered last. */
     private volatile int current;
 
-    RegistryConnection(RegistrySettings settings) {
+    RegistryConnection(RegistrySettings settings, Duration patience, Consumer<String> notices) {
+        this.patience = patience;
+        this.notices = notices;
         RegistryTls tls = new RegistryTls(settings);
         addresses = settings.addresses();
         sockets = tls.sockets();
@@ -43,9 +51,41 @@ final class RegistryConnection {
      * The registry's answer. After a temporary error, the next address is asked.
      *
      * @param body what to post, or null to get
-     * @throws SchemaRegistryException if the registry refuses the request or no address answers
+     * @throws SchemaRegistryException if the registry refuses the request or no address answers in time
      */
     JsonNode request(String path, JsonNode body) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        boolean hasWaited = false;
+        for (long backoffMs = FIRST_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {
+            try {
+                JsonNode answer = requestOnce(path, body);
+                if (hasWaited) {
+                    notices.accept("The schema registry answers again.");
+                }
+                return answer;
+            } catch (SchemaRegistryException e) {
+                if (!e.isRetriable() || System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                if (!hasWaited) {
+                    notices.accept(e.getMessage() + " Retrying for up to " + patience.toSeconds() + " s.");
+                }
+                hasWaited = true;
+                backOff(backoffMs, e);
+            }
+        }
+    }
+
+    private static void backOff(long ms, SchemaRegistryException failure) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure;
+        }
+    }
+
+    private JsonNode requestOnce(String path, JsonNode body) {
         SchemaRegistryException failure = null;
         int first = current;
         for (int i = 0; i < addresses.size(); i++) {

@@ -5,17 +5,20 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.schema.BoundedCache;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A client of the schema registry. It remembers ids and schemas, which never change. Thread-safe.
@@ -27,7 +30,7 @@ public final class SchemaRegistryClient {
     private static final int CACHED_CHARS = 16 << 20;
 
     private final RegistryConnection connection;
-    private final BoundedCache<Integer, SchemaText> byId =
+    private final BoundedCache<SchemaId, SchemaText> byId =
             new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, SchemaText::chars);
     private final BoundedCache<SubjectSchema, Integer> ids = new BoundedCache<>(CACHED_SCHEMAS);
 
@@ -46,7 +49,17 @@ public final class SchemaRegistryClient {
      * @throws IllegalArgumentException if a setting is missing or wrong
      */
     public SchemaRegistryClient(Map<String, ?> settings) {
-        connection = new RegistryConnection(new RegistrySettings(settings));
+        this(settings, Duration.ZERO, notice -> {});
+    }
+
+    /**
+     * A client that waits for a registry that is away.
+     *
+     * @param patience how long a request is repeated after retriable errors. An interrupt ends the wait
+     * @param notices gets a line for the user when a wait begins, and when the registry answers again
+     */
+    public SchemaRegistryClient(Map<String, ?> settings, Duration patience, Consumer<String> notices) {
+        connection = new RegistryConnection(new RegistrySettings(settings), patience, notices);
     }
 
     /** Adds the schema to the subject unless it has it already. Returns the schema's id. */
@@ -90,11 +103,11 @@ public final class SchemaRegistryClient {
         return body;
     }
 
-    /** The schema with this id and all schemas that it uses. */
-    public SchemaText byId(int id) {
+    /** The schema with this id or GUID, and all schemas that it uses. */
+    public SchemaText byId(SchemaId id) {
         SchemaText known = byId.get(id);
         if (known == null) {
-            known = schema(connection.request("/schemas/ids/" + id, null));
+            known = schema(connection.request((id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id, null));
             byId.put(id, known);
         }
         return known;

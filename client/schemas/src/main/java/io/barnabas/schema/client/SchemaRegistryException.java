@@ -3,6 +3,7 @@ package io.barnabas.schema.client;
 /** The registry refused a request or did not answer. */
 public final class SchemaRegistryException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final int SCHEMA_NOT_FOUND = 40_403;
 
     private final int errorCode;
 
@@ -14,6 +15,14 @@ public final class SchemaRegistryException extends RuntimeException {
 
     public int errorCode() {
         return errorCode;
+    }
+
+    /**
+     * Whether the registry answered that it has no such schema. After any other error, such as a wrong password, the record that
+     * names the schema may be fine and must not be skipped.
+     */
+    public boolean isUnknownSchema() {
+        return errorCode == SCHEMA_NOT_FOUND;
     }
 
     /** Whether the same request may succeed later. */

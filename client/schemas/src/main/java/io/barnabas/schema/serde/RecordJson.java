@@ -1,5 +1,6 @@
 package io.barnabas.schema.serde;
 
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /**
  * Converts keys and values with a schema into JSON. The web console loads it with a class loader of its own, so all of its types
@@ -26,7 +26,7 @@ public final class RecordJson implements Function<byte[], String> {
         this(new SchemaRegistryClient(settings)::byId);
     }
 
-    RecordJson(IntFunction<SchemaText> schemas) {
+    RecordJson(Function<SchemaId, SchemaText> schemas) {
         text = new RecordText(schemas, input -> input.limit(MAX_CHARS, MAX_MS));
     }
 

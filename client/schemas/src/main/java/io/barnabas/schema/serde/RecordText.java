@@ -4,6 +4,7 @@ import com.squareup.wire.schema.MessageType;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
@@ -12,7 +13,7 @@ import io.barnabas.schema.parser.SchemaParser;
 import io.barnabas.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Shows keys and values of records as JSON, with the help of the registry. Thread-safe. */
@@ -21,56 +22,56 @@ public final class RecordText {
     /** A parsed schema takes many times the memory of its text. */
     private static final int CACHED_CHARS = 2 << 20;
 
-    private final IntFunction<SchemaText> schemas;
+    private final Function<SchemaId, SchemaText> schemas;
     private final UnaryOperator<BinaryInput> limits;
-    private final BoundedCache<Integer, Parsed> parsed =
+    private final BoundedCache<SchemaId, Parsed> parsed =
             new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, Parsed::chars);
 
     private record Parsed(ParsedSchema schema, long chars) {}
 
     /** @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId} */
-    public RecordText(IntFunction<SchemaText> schemas) {
+    public RecordText(Function<SchemaId, SchemaText> schemas) {
         this(schemas, UnaryOperator.identity());
     }
 
     /** @param limits sets the limits of each record */
-    RecordText(IntFunction<SchemaText> schemas, UnaryOperator<BinaryInput> limits) {
+    RecordText(Function<SchemaId, SchemaText> schemas, UnaryOperator<BinaryInput> limits) {
         this.schemas = schemas;
         this.limits = limits;
     }
 
     /** @param json the value as JSON text */
-    public record Decoded(int schemaId, SchemaType type, String json) {}
+    public record Decoded(SchemaId schemaId, SchemaType type, String json) {}
 
     /**
-     * Decodes a key or value that has a header.
+     * Decodes a key or value that has a {@link SchemaPrefix}.
      *
-     * @throws RecordFormatException if it has no header or does not fit its schema
+     * @throws RecordFormatException if it has no prefix or does not fit its schema
      * @throws SchemaRegistryException if the registry does not know the schema or does not answer
      */
     public Decoded decode(byte[] data) {
-        if (!RecordHeader.isPresent(data)) {
+        if (!SchemaPrefix.isPresent(data)) {
             throw new RecordFormatException(
                     "The record has no schema: it does not begin with a zero and the id of a schema");
         }
-        int id = RecordHeader.schemaId(data);
+        SchemaId id = SchemaPrefix.schemaId(data);
         Parsed known = parsed.get(id);
         if (known == null) {
             known = parse(id);
             parsed.put(id, known);
         }
         ParsedSchema schema = known.schema();
-        BinaryInput input = new BinaryInput(data, RecordHeader.BYTES);
+        BinaryInput input = new BinaryInput(data, SchemaPrefix.size(data));
         String json =
                 switch (schema.type()) {
                     case AVRO -> avro((AvroSchema) schema, data);
-                    case JSON -> input.readText((long) data.length - RecordHeader.BYTES);
+                    case JSON -> input.readText((long) data.length - SchemaPrefix.size(data));
                     case PROTOBUF -> protobuf((ProtobufSchema) schema, limits.apply(input));
                 };
         return new Decoded(id, schema.type(), json);
     }
 
-    private Parsed parse(int id) {
+    private Parsed parse(SchemaId id) {
         try {
             SchemaText text = schemas.apply(id);
             return new Parsed(SchemaParser.parse(text), text.chars());

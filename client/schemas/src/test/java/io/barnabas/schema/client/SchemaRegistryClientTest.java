@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -70,12 +71,12 @@ class SchemaRegistryClientTest {
         registry.answer("GET /subjects/B/versions/2?deleted=true", 200, "{\"schema\":\"text b\"}");
         SchemaRegistryClient client = client();
 
-        SchemaText schema = client.byId(1);
+        SchemaText schema = client.byId(SchemaId.of(1));
 
         assertEquals(SchemaType.AVRO, schema.type());
         assertEquals(List.of("b", "a"), List.copyOf(schema.resolved().keySet()));
         assertEquals("text a", schema.resolved().get("a"));
-        assertEquals(schema, client.byId(1));
+        assertEquals(schema, client.byId(SchemaId.of(1)));
         assertEquals(3, registry.requests.size());
     }
 
@@ -88,10 +89,10 @@ class SchemaRegistryClientTest {
         SchemaRegistryClient client =
                 client("schema.registry.url", "http://" + stopped.host() + ", http://" + registry.host());
 
-        assertEquals("a", client.byId(1).text());
+        assertEquals("a", client.byId(SchemaId.of(1)).text());
         SchemaRegistryException failure = assertThrows(
                 SchemaRegistryException.class, () -> client("schema.registry.url", "http://u:secret@" + stopped.host())
-                        .byId(1));
+                        .byId(SchemaId.of(1)));
         assertTrue(failure.isRetriable());
         assertTrue(
                 failure.getMessage().contains("does not answer at [http://" + stopped.host() + "]"),
@@ -105,14 +106,15 @@ class SchemaRegistryClientTest {
         registry.answer("GET /schemas/ids/3", 401, "");
         SchemaRegistryClient client = client();
 
-        SchemaRegistryException unknown = assertThrows(SchemaRegistryException.class, () -> client.byId(1));
+        SchemaRegistryException unknown =
+                assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1)));
         assertEquals(40403, unknown.errorCode());
         assertEquals("Schema 1 not found", unknown.getMessage());
         assertFalse(unknown.isRetriable());
-        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(2))
+        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(2)))
                 .getMessage()
                 .contains("is not a schema registry"));
-        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(3))
+        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(3)))
                 .getMessage()
                 .contains("Check basic.auth"));
     }
@@ -121,23 +123,23 @@ class SchemaRegistryClientTest {
     void shouldLogInAsConfigured() {
         registry.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
 
-        client("schema.registry.url", "http://user:p%40ss@" + registry.host()).byId(1);
+        client("schema.registry.url", "http://user:p%40ss@" + registry.host()).byId(SchemaId.of(1));
         client("basic.auth.credentials.source", "USER_INFO", "basic.auth.user.info", "user:pass")
-                .byId(1);
+                .byId(SchemaId.of(1));
         client(
                         "schema.registry.basic.auth.credentials.source",
                         "USER_INFO",
                         "schema.registry.basic.auth.user.info",
                         "u:p")
-                .byId(1);
+                .byId(SchemaId.of(1));
         client(
                         "basic.auth.credentials.source",
                         "SASL_INHERIT",
                         "sasl.jaas.config",
                         "x.PlainLoginModule required" + " username=\"user\" password=\"p\\\"ss\";")
-                .byId(1);
+                .byId(SchemaId.of(1));
         client("bearer.auth.credentials.source", "STATIC_TOKEN", "bearer.auth.token", "token")
-                .byId(1);
+                .byId(SchemaId.of(1));
 
         assertEquals(
                 List.of("Basic dXNlcjpwQHNz", "Basic dXNlcjpwYXNz", "Basic dTpw", "Basic dXNlcjpwInNz", "Bearer token"),
@@ -154,8 +156,8 @@ class SchemaRegistryClientTest {
             SchemaRegistryClient both =
                     client("schema.registry.url", "http://" + registry.host() + ",http://" + healthy.host());
 
-            assertEquals("a", both.byId(1).text());
-            assertTrue(assertThrows(SchemaRegistryException.class, () -> client().byId(1))
+            assertEquals("a", both.byId(SchemaId.of(1)).text());
+            assertTrue(assertThrows(SchemaRegistryException.class, () -> client().byId(SchemaId.of(1)))
                     .isRetriable());
         }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.serde.RecordText.Decoded;
@@ -39,7 +40,7 @@ class RecordTextTest {
 
     private static String json(SchemaText schema, byte[] value) {
         return new RecordText(id -> schema)
-                .decode(RecordHeader.prepend(7, value))
+                .decode(SchemaPrefix.prepend(7, value))
                 .json();
     }
 
@@ -49,10 +50,10 @@ class RecordTextTest {
 
     @Test
     void shouldHaveAHeaderWithTheId() {
-        byte[] data = RecordHeader.prepend(258, new byte[] {9});
+        byte[] data = SchemaPrefix.prepend(258, new byte[] {9});
 
         assertArrayEquals(new byte[] {0, 0, 0, 1, 2, 9}, data);
-        assertEquals(258, RecordHeader.schemaId(data));
+        assertEquals(SchemaId.of(258), SchemaPrefix.schemaId(data));
         assertThrows(RecordFormatException.class, () -> new RecordText(id -> null).decode(new byte[] {0, 1}));
         assertThrows(RecordFormatException.class, () -> new RecordText(id -> null)
                 .decode("hello".getBytes(StandardCharsets.UTF_8)));
@@ -63,9 +64,9 @@ class RecordTextTest {
         assertEquals("\"a\"", json(SchemaText.of(SchemaType.AVRO, "\"string\""), new byte[] {2, 'a'}));
         assertEquals("{ }", json(SchemaText.of(SchemaType.JSON, "{}"), "{ }".getBytes(StandardCharsets.UTF_8)));
         assertEquals(
-                new Decoded(7, SchemaType.AVRO, "1"),
+                new Decoded(SchemaId.of(7), SchemaType.AVRO, "1"),
                 new RecordText(id -> SchemaText.of(SchemaType.AVRO, "\"int\""))
-                        .decode(RecordHeader.prepend(7, new byte[] {2})));
+                        .decode(SchemaPrefix.prepend(7, new byte[] {2})));
     }
 
     @Test
@@ -126,7 +127,7 @@ class RecordTextTest {
     void shouldLimitTheJsonOfTheConsole(SchemaType type, String schema, String start, String element, String end) {
         // Given
         SchemaText text = SchemaText.of(type, schema.replace('\'', '"').replace("LONG", "n".repeat(400)));
-        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
+        byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
 
         // When
         RecordFormatException cut =
@@ -142,7 +143,7 @@ class RecordTextTest {
         RecordText text = new RecordText(
                 id -> SchemaText.of(SchemaType.AVRO, "{\"type\":\"array\",\"items\":\"null\"}"),
                 input -> input.limit(Long.MAX_VALUE, 0));
-        byte[] data = RecordHeader.prepend(7, HexFormat.of().parseHex("a01f00"));
+        byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex("a01f00"));
         assertThrows(RecordFormatException.class, () -> text.decode(data));
     }
 
@@ -160,12 +161,12 @@ class RecordTextTest {
         // Given
         List<Integer> asked = new ArrayList<>();
         RecordText text = new RecordText(id -> {
-            asked.add(id);
+            asked.add(id.id());
             return SchemaText.of(SchemaType.AVRO, "\"null\"" + " ".repeat(1_000_000));
         });
 
         // When
-        List.of(1, 2, 3, 3, 1).forEach(id -> text.decode(RecordHeader.prepend(id, new byte[0])));
+        List.of(1, 2, 3, 3, 1).forEach(id -> text.decode(SchemaPrefix.prepend(id, new byte[0])));
 
         // Then
         assertEquals(List.of(1, 2, 3, 1), asked);

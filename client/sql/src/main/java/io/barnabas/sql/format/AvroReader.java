@@ -2,12 +2,13 @@ package io.barnabas.sql.format;
 
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
@@ -23,17 +24,18 @@ import org.apache.flink.table.types.logical.RowType;
 final class AvroReader implements ValueReader {
     private static final int CACHED_SCHEMAS = 200;
 
-    private final IntFunction<SchemaText> schemas;
+    private final Function<SchemaId, SchemaText> schemas;
     private final Schema schema;
     private final AvroToRowDataConverter converter;
-    private final BoundedCache<Integer, GenericDatumReader<GenericRecord>> readers = new BoundedCache<>(CACHED_SCHEMAS);
+    private final BoundedCache<SchemaId, GenericDatumReader<GenericRecord>> readers =
+            new BoundedCache<>(CACHED_SCHEMAS);
     private BinaryDecoder decoder;
 
     /**
      * @param row the fields of {@code readerSchema}
      * @param schemas finds a schema by its id, such as {@code SchemaRegistryClient::byId}
      */
-    AvroReader(String readerSchema, RowType row, IntFunction<SchemaText> schemas) {
+    AvroReader(String readerSchema, RowType row, Function<SchemaId, SchemaText> schemas) {
         this.schemas = schemas;
         this.schema = new Schema.Parser().setValidateDefaults(false).parse(readerSchema);
         this.converter = AvroToRowDataConverters.createRowConverter(row, false);
@@ -41,16 +43,16 @@ final class AvroReader implements ValueReader {
 
     @Override
     public RowData read(byte[] value) throws IOException {
-        if (!RecordHeader.isPresent(value)) {
+        if (!SchemaPrefix.isPresent(value)) {
             throw new IOException("it has no Avro schema");
         }
-        int id = RecordHeader.schemaId(value);
+        SchemaId id = SchemaPrefix.schemaId(value);
         GenericDatumReader<GenericRecord> reader = readers.get(id);
         if (reader == null) {
             reader = new GenericDatumReader<>(writerSchema(id), schema);
             readers.put(id, reader);
         }
-        int start = RecordHeader.prepend(0, new byte[0]).length;
+        int start = SchemaPrefix.size(value);
         decoder = DecoderFactory.get().binaryDecoder(value, start, value.length - start, decoder);
         try {
             return (RowData) converter.convert(reader.read(null, decoder));
@@ -59,7 +61,7 @@ final class AvroReader implements ValueReader {
         }
     }
 
-    private Schema writerSchema(int id) throws IOException {
+    private Schema writerSchema(SchemaId id) throws IOException {
         SchemaText text = schemas.apply(id);
         if (text.type() != SchemaType.AVRO) {
             throw new IOException("its schema is not of Avro");

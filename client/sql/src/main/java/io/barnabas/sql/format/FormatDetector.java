@@ -2,12 +2,13 @@ package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,12 +50,12 @@ public final class FormatDetector {
             return withTime(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null, values);
         }
         byte[] newest = values.get(values.size() - 1);
-        SchemaText schema = RecordHeader.isPresent(newest) ? schema(RecordHeader.schemaId(newest)) : null;
-        return schema == null ? TopicFormat.text() : avro(RecordHeader.schemaId(newest), schema, values);
+        SchemaText schema = SchemaPrefix.isPresent(newest) ? schema(SchemaPrefix.schemaId(newest)) : null;
+        return schema == null ? TopicFormat.text() : avro(SchemaPrefix.schemaId(newest), schema, values);
     }
 
     /** The schema, or null if the registry does not have it. Then the zero at the beginning of the value is not a header. */
-    private SchemaText schema(int id) throws IOException {
+    private SchemaText schema(SchemaId id) throws IOException {
         try {
             return new SchemaRegistryClient(registry).byId(id);
         } catch (SchemaRegistryException e) {
@@ -65,7 +66,7 @@ public final class FormatDetector {
         }
     }
 
-    private TopicFormat avro(int id, SchemaText text, List<byte[]> values) throws IOException {
+    private TopicFormat avro(SchemaId id, SchemaText text, List<byte[]> values) throws IOException {
         if (text.type() != SchemaType.AVRO) {
             throw new IOException("its records have schemas of the type " + text.type() + ", which is not supported");
         }
@@ -76,7 +77,7 @@ public final class FormatDetector {
             if (!(type instanceof RowType row)) {
                 throw new IOException("its values are not Avro records but have the type " + schema.getType());
             }
-            return withTime(TopicFormat.Kind.AVRO, row, new TopicFormat.AvroText(id, schema.toString()), values);
+            return withTime(TopicFormat.Kind.AVRO, row, new TopicFormat.AvroText(id.id(), schema.toString()), values);
         } catch (InvalidSchemaException | UnsupportedOperationException | IllegalArgumentException e) {
             throw new IOException("the schema " + id + " of its records cannot be used. " + e.getMessage(), e);
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
@@ -14,7 +14,6 @@ final class JsonReader implements ValueReader {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
-    private static final int HEADER_BYTES = RecordHeader.prepend(0, new byte[0]).length;
 
     private final RowType type;
     private final JsonToRow converter = new JsonToRow();
@@ -36,7 +35,7 @@ final class JsonReader implements ValueReader {
     /** The value as a JSON object. */
     static JsonNode parse(byte[] value) throws IOException {
         // No JSON text begins with a zero, as the header does.
-        int start = RecordHeader.isPresent(value) ? HEADER_BYTES : 0;
+        int start = SchemaPrefix.isPresent(value) ? SchemaPrefix.size(value) : 0;
         JsonNode json;
         try {
             json = JSON.readTree(value, start, value.length - start);

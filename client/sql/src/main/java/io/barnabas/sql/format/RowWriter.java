@@ -1,6 +1,6 @@
 package io.barnabas.sql.format;
 
-import io.barnabas.schema.serde.RecordHeader;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +67,7 @@ public final class RowWriter {
             } catch (IOException e) {
                 throw new UncheckedIOException("Memory can be written", e);
             }
-            return RecordHeader.prepend(format.avro().id(), bytes.toByteArray());
+            return SchemaPrefix.prepend(format.avro().id(), bytes.toByteArray());
         };
     }
 }

@@ -10,11 +10,12 @@ import io.barnabas.console.groups.MemberAssignment;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.Message.Field;
 import io.barnabas.schema.BoundedCache;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.serde.RecordFormatException;
-import io.barnabas.schema.serde.RecordHeader;
 import io.barnabas.schema.serde.RecordJson;
+import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.tests.fuzz.Batches;
 import io.barnabas.tests.fuzz.Findings;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -83,7 +84,7 @@ class DecodersFuzzTest {
             DECODERS.put(schema, decoderOf(schema));
         }
         try {
-            byte[] value = RecordHeader.prepend(
+            byte[] value = SchemaPrefix.prepend(
                     1, Arrays.copyOfRange(bytes, Math.min(valueAt + 1, bytes.length), bytes.length));
             show(DECODERS.get(schema).apply(value).getBytes(StandardCharsets.UTF_8));
         } catch (RecordFormatException e) {
@@ -93,9 +94,9 @@ class DecodersFuzzTest {
 
     /** The console's decoder with its limits, but without a registry. */
     private static RecordJson decoderOf(SchemaText schema) throws ReflectiveOperationException {
-        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(IntFunction.class);
+        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(Function.class);
         constructor.setAccessible(true);
-        return constructor.newInstance((IntFunction<SchemaText>) id -> schema);
+        return constructor.newInstance((Function<SchemaId, SchemaText>) id -> schema);
     }
 
     private static void search(byte[] input) throws IOException {

@@ -1,0 +1,24 @@
+package io.barnabas.schema;
+
+import java.util.UUID;
+
+/**
+ * What a record says about its schema: the registry's id, or the GUID that newer serializers write.
+ *
+ * @param id 0 if there is a GUID
+ * @param guid null if there is an id
+ */
+public record SchemaId(int id, UUID guid) {
+    public static SchemaId of(int id) {
+        return new SchemaId(id, null);
+    }
+
+    public static SchemaId of(UUID guid) {
+        return new SchemaId(0, guid);
+    }
+
+    @Override
+    public String toString() {
+        return guid == null ? Integer.toString(id) : guid.toString();
+    }
+}
