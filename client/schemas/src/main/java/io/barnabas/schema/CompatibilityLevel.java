@@ -28,26 +28,17 @@ public enum CompatibilityLevel {
         return transitive;
     }
 
-    /**
-     * Returns the reasons why a new schema is not allowed.
-     *
-     * @param previous the schemas of the subject, the oldest first
-     * @return one message for each reason; empty if it is allowed
-     */
-    public List<String> reasonsAgainst(ParsedSchema candidate, List<ParsedSchema> previous) {
+    /** Why a new schema must not follow an older one: one message for each reason; empty if it may. */
+    public List<String> reasonsAgainst(ParsedSchema candidate, ParsedSchema old) {
         List<String> reasons = new ArrayList<>();
-        int last = previous.size() - 1;
-        for (int i = last; i >= (transitive ? 0 : last) && i >= 0 && reasons.isEmpty(); i--) {
-            ParsedSchema old = previous.get(i);
-            if (newReadsOld) {
-                candidate
-                        .reasonsAgainstReading(old)
-                        .forEach(reason -> reasons.add("The new schema cannot read existing records: " + reason));
-            }
-            if (oldReadsNew) {
-                old.reasonsAgainstReading(candidate)
-                        .forEach(reason -> reasons.add("An existing schema cannot read new records: " + reason));
-            }
+        if (newReadsOld) {
+            candidate
+                    .reasonsAgainstReading(old)
+                    .forEach(reason -> reasons.add("The new schema cannot read existing records: " + reason));
+        }
+        if (oldReadsNew) {
+            old.reasonsAgainstReading(candidate)
+                    .forEach(reason -> reasons.add("An existing schema cannot read new records: " + reason));
         }
         return reasons;
     }

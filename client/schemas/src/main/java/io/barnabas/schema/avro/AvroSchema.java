@@ -1,14 +1,15 @@
 package io.barnabas.schema.avro;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
-import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
 /**
@@ -17,38 +18,19 @@ import org.apache.avro.Schema;
  * @param canonicalText types of referenced schemas appear only with their names, as the client sent them
  */
 public record AvroSchema(Schema schema, String canonicalText) implements ParsedSchema {
-    /** Accepts what Avro's own parser accepts. */
-    private static final JsonFactory JSON = new JsonFactory().enable(JsonParser.Feature.ALLOW_COMMENTS);
-
-    /** Reads a schema and the named types that it uses. */
+    /** Reads a schema and the named types that it uses. It accepts what any version of Avro has accepted. */
     public static AvroSchema parse(SchemaText text) throws InvalidSchemaException {
         try {
-            text.resolved().values().forEach(AvroSchema::throwIfLongName);
-            throwIfLongName(text.text());
-            // Many registered schemas have a default of the wrong type, such as null for ["string", "null"].
-            // Confluent's registry accepts them unless it is configured otherwise.
-            Schema.Parser parser = new Schema.Parser().setValidateDefaults(false);
-            text.resolved().values().forEach(parser::parse);
+            // Many registered schemas have a default of the wrong type, such as null for ["string", "null"], or a
+            // namespace such as "my-server.public". Avro's parser did not always check these.
+            Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+            text.resolved().values().forEach(used -> parser.parse(new AvroTree(used).toString()));
             List<Schema> referenced = List.copyOf(parser.getTypes().values());
-            Schema schema = parser.parse(text.text());
+            Schema schema = parser.parse(new AvroTree(text.text()).toString());
             return new AvroSchema(schema, text(schema, referenced));
         } catch (RuntimeException e) {
             // Avro reports some mistakes with exceptions of the JDK, such as a schema that is only an unknown name.
             throw new InvalidSchemaException("Invalid Avro schema: " + e.getMessage(), e);
-        }
-    }
-
-    private static void throwIfLongName(String text) {
-        try (JsonParser json = JSON.createParser(text)) {
-            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-                boolean isName = "name".equals(json.currentName()) || "namespace".equals(json.currentName());
-                if (isName && token == JsonToken.VALUE_STRING && json.getTextLength() > MAX_NAME_CHARS) {
-                    throw new IllegalArgumentException("a name has more than " + MAX_NAME_CHARS + " characters");
-                }
-            }
-        } catch (IOException e) {
-            // Avro's parser stops at the same place, and explains it.
-            return;
         }
     }
 
@@ -61,6 +43,48 @@ public record AvroSchema(Schema schema, String canonicalText) implements ParsedS
     @Override
     public SchemaType type() {
         return SchemaType.AVRO;
+    }
+
+    /** The canonical text with the referenced types written out, as generated classes have it. */
+    public String resolvedText() {
+        return schema.toString();
+    }
+
+    @Override
+    public String normalizedText() {
+        return new AvroTree(canonicalText).sortedText();
+    }
+
+    /** Checks names, but not namespaces. */
+    @Override
+    public void validateAsNew() throws InvalidSchemaException {
+        for (String name : new AvroTree(canonicalText).simpleNames()) {
+            NameValidator.Result result = NameValidator.UTF_VALIDATOR.validate(name);
+            if (!result.isOK()) {
+                throw new InvalidSchemaException("Invalid Avro schema: " + result.getErrors());
+            }
+        }
+    }
+
+    @Override
+    public Set<String> topLevelFields() {
+        return schema.getType() == Schema.Type.RECORD
+                ? schema.getFields().stream().map(Schema.Field::name).collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    @Override
+    public Map<SchemaEntity, Set<String>> tags() {
+        return new AvroTree(canonicalText).tags();
+    }
+
+    @Override
+    public String withTags(Map<SchemaEntity, Set<String>> toAdd, Map<SchemaEntity, Set<String>> toRemove)
+            throws InvalidSchemaException {
+        AvroTree tree = new AvroTree(canonicalText);
+        tree.changeTags(toAdd, Set::addAll);
+        tree.changeTags(toRemove, Set::removeAll);
+        return tree.toString();
     }
 
     @Override

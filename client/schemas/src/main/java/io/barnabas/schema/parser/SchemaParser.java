@@ -10,8 +10,8 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 
 /** Parses schemas of all types. The libraries of a type are loaded with its first schema. */
 public final class SchemaParser {
-    /** The registry keeps each schema in one record, and this is the default limit of a record. */
-    private static final int MAX_CHARS = 1 << 20;
+    /** With its references. The registry keeps each schema in one record, which has at most 1 MiB by default. */
+    private static final int MAX_CHARS = 2 << 20;
     /** The time to link the names of Protobuf grows with the square of the size. This takes a second or two. */
     private static final int MAX_PROTOBUF_CHARS = 1 << 18;
     /** Parsers and comparisons call themselves for each level. */
@@ -31,18 +31,30 @@ public final class SchemaParser {
             throw new InvalidSchemaException("The schema and its references have " + chars + " characters. At most "
                     + maxChars + " are allowed");
         }
-        return switch (text.type()) {
-            case AVRO -> AvroSchema.parse(text);
-            case JSON -> JsonSchema.parse(text);
-            case PROTOBUF -> ProtobufSchema.parse(text);
-        };
+        try {
+            return switch (text.type()) {
+                case AVRO -> AvroSchema.parse(text);
+                case JSON -> JsonSchema.parse(text);
+                case PROTOBUF -> ProtobufSchema.parse(text);
+            };
+        } catch (StackOverflowError e) {
+            // Parsers also recurse along the names of types, which no limit of brackets covers.
+            throw new InvalidSchemaException("The schema is nested too deeply", e);
+        }
     }
 
     private static void checkDepth(String text) throws InvalidSchemaException {
         int depth = 0;
+        boolean isQuoted = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c == '{' || c == '[') {
+            if (isQuoted) {
+                // Patterns and descriptions have brackets that never close.
+                i += c == '\\' ? 1 : 0;
+                isQuoted = c != '"' && c != '\n';
+            } else if (c == '"') {
+                isQuoted = true;
+            } else if (c == '{' || c == '[') {
                 depth++;
             } else if (c == '}' || c == ']') {
                 depth--;

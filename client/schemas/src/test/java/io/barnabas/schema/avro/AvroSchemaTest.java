@@ -1,18 +1,21 @@
 package io.barnabas.schema.avro;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.parser.SchemaParser;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AvroSchemaTest {
@@ -30,13 +33,9 @@ class AvroSchemaTest {
         return SchemaParser.parse(SchemaText.of(SchemaType.AVRO, text));
     }
 
-    private static List<String> reasons(CompatibilityLevel level, String candidate, String... previous)
+    private static List<String> reasons(CompatibilityLevel level, String candidate, String previous)
             throws InvalidSchemaException {
-        ParsedSchema[] parsed = new ParsedSchema[previous.length];
-        for (int i = 0; i < previous.length; i++) {
-            parsed[i] = parse(previous[i]);
-        }
-        return level.reasonsAgainst(parse(candidate), List.of(parsed));
+        return level.reasonsAgainst(parse(candidate), parse(previous));
     }
 
     @Test
@@ -84,20 +83,53 @@ class AvroSchemaTest {
     }
 
     @Test
-    void shouldCompareWithAllVersionsOnlyIfTransitive() throws InvalidSchemaException {
-        assertEquals(List.of(), reasons(CompatibilityLevel.BACKWARD, ADDED, ONE, ADDED_WITH_DEFAULT));
+    void shouldCheckNamesOnlyOfNewSchemasAndNamespacesNever() throws InvalidSchemaException {
+        parse(ONE.replace("\"n\"", "\"my-server.1st\"")).validateAsNew();
+        parse(ONE.replace("\"R\"", "\"my-server.R\"")).validateAsNew();
+
+        for (String old : List.of(
+                ONE.replace("\"a\"", "\"a-b\""),
+                ONE.replace("\"R\"", "\"1st\""),
+                "{\"type\":\"enum\",\"name\":\"E\",\"symbols\":[\"a b\"]}")) {
+            ParsedSchema stored = parse(old);
+            assertEquals(old, stored.canonicalText());
+            assertThrows(InvalidSchemaException.class, stored::validateAsNew);
+        }
+    }
+
+    @Test
+    void shouldTakeAnObjectAroundANameForTheName() throws InvalidSchemaException {
+        String list = record("{\"name\":\"next\",\"type\":[\"null\",{\"type\":\"array\",\"items\":%s}]}");
+
         assertEquals(
-                1,
-                reasons(CompatibilityLevel.BACKWARD_TRANSITIVE, ADDED, ONE, ADDED_WITH_DEFAULT)
-                        .size());
-        assertEquals(
-                1,
-                reasons(CompatibilityLevel.FORWARD_TRANSITIVE, ONE, ADDED, ADDED_WITH_DEFAULT)
-                        .size());
-        assertEquals(
-                1,
-                reasons(CompatibilityLevel.FULL_TRANSITIVE, ADDED, ONE, ADDED_WITH_DEFAULT)
-                        .size());
+                list.formatted("\"R\""),
+                parse(list.formatted("{\"type\":\"R\"}")).canonicalText());
+    }
+
+    @Test
+    void shouldNormalizeAttributesAndAliasesButNotTheOrderOfFields() throws InvalidSchemaException {
+        String a = "{\"name\":\"a\",\"type\":\"int\",\"x\":1,\"y\":{\"p\":1,\"q\":2},\"aliases\":[\"c\",\"d\"]}";
+        String sameA = "{\"name\":\"a\",\"type\":\"int\",\"y\":{\"q\":2,\"p\":1},\"x\":1,\"aliases\":[\"d\",\"c\"]}";
+        String b = "{\"name\":\"b\",\"type\":\"int\"}";
+        String normal = parse(record(a + "," + b)).normalizedText();
+
+        assertEquals(normal, parse(record(sameA + "," + b)).normalizedText());
+        assertEquals(normal, parse(normal).normalizedText());
+        assertNotEquals(normal, parse(record(b + "," + a)).normalizedText());
+    }
+
+    @Test
+    void shouldChangeTagsOfRecordsAndFields() throws InvalidSchemaException {
+        SchemaEntity field = new SchemaEntity("n.R.a", true);
+        Map<SchemaEntity, Set<String>> tags = Map.of(field, Set.of("PII"), new SchemaEntity("n.R", false), Set.of("X"));
+
+        ParsedSchema tagged = parse(parse(ONE).withTags(tags, Map.of()));
+
+        assertEquals(tags, tagged.tags());
+        assertEquals(ONE, tagged.withTags(Map.of(), tags));
+        assertThrows(
+                InvalidSchemaException.class,
+                () -> tagged.withTags(Map.of(new SchemaEntity("n.R.b", true), Set.of("PII")), Map.of()));
     }
 
     @Test
@@ -123,5 +155,6 @@ class AvroSchemaTest {
                 .getMessage()
                 .contains("levels"));
         assertThrows(InvalidSchemaException.class, () -> parse("\"" + "a".repeat(2_000_000) + "\""));
+        assertThrows(InvalidSchemaException.class, () -> parse("\"int\"" + " ".repeat(2 << 20)));
     }
 }

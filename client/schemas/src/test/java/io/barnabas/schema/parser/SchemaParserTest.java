@@ -1,15 +1,25 @@
 package io.barnabas.schema.parser;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SchemaParserTest {
+    @Test
+    void shouldNotCountBracketsInStringsAsLevels() throws InvalidSchemaException {
+        String text = "{\"description\":\"\\\"" + "[".repeat(500) + "\"}";
+
+        assertEquals(
+                text, SchemaParser.parse(SchemaText.of(SchemaType.JSON, text)).canonicalText());
+    }
+
     /** With thousands of types inside, such a name takes gigabytes. */
     @ParameterizedTest
     @CsvSource(
