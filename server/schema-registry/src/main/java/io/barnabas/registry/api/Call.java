@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * A request for one of the routes.
  *
- * @param context of all subjects without one; {@code .} unless the path begins with {@code /contexts/NAME}
+ * @param context of all subjects without one; null unless the path begins with {@code /contexts/NAME}
  * @param arguments the parts of the path that differ between requests for the same route
  */
 record Call(Request request, String context, List<String> arguments) {
@@ -29,12 +29,16 @@ record Call(Request request, String context, List<String> arguments) {
     }
 
     Subject subject(String text) {
-        return text.startsWith(":.") ? Subject.parse(text) : new Subject(context, text);
+        return wholeContext().resolve(text);
     }
 
     /** The scope of settings without a subject: everything, or the context. */
     Subject scope() {
-        return arguments.isEmpty() ? new Subject(context, "") : subject();
+        return arguments.isEmpty() ? wholeContext() : subject();
+    }
+
+    private Subject wholeContext() {
+        return context == null ? Subject.GLOBAL : new Subject(context, "");
     }
 
     /** The version that is the second argument; {@link Schemas#LATEST} for the latest. */
@@ -67,9 +71,9 @@ record Call(Request request, String context, List<String> arguments) {
         }
     }
 
-    /** The format in which the client wants schemas; empty for the stored text. */
-    String format() {
-        return request.parameter("format");
+    /** All values of a parameter of the query. */
+    List<String> parameters(String name) {
+        return request.parameters().getOrDefault(name, List.of());
     }
 
     boolean flag(String name) {

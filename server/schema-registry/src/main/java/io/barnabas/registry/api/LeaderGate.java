@@ -5,15 +5,23 @@ import io.barnabas.http.Request;
 import io.barnabas.registry.election.Leader;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.storage.Store;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,20 +30,22 @@ final class LeaderGate {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderGate.class);
     private static final String FORWARDED = "X-Barnabas-Forwarded";
     private static final List<String> FORWARDED_HEADERS = List.of("Content-Type", "Accept", "Authorization");
-    private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int READ_TIMEOUT_MS = 30_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final long ANSWER_TIMEOUT_MS = 30_000;
+    private static final long CHECK_INTERVAL_MS = 100;
     private static final int MAX_ANSWER_BYTES = 16 * 1024 * 1024;
     private static final long ELECTION_TIMEOUT_MS = 15_000;
 
     private final LongFunction<Optional<Leader>> election;
     private final Store store;
-    private final SSLSocketFactory tls;
+    private final SSLContext tls;
+    private HttpClient client;
 
     /**
      * @param election returns the leader, or waits for one at most for a time in ms
      * @param tls for connections to a leader with https; null for the certificates that the JVM trusts
      */
-    LeaderGate(LongFunction<Optional<Leader>> election, Store store, SSLSocketFactory tls) {
+    LeaderGate(LongFunction<Optional<Leader>> election, Store store, SSLContext tls) {
         this.election = election;
         this.store = store;
         this.tls = tls;
@@ -53,7 +63,7 @@ final class LeaderGate {
                 throw new RegistryException(50003, "The leader has changed. Try again.");
             }
             try {
-                Answer answer = forward(call.request(), leader.identity().url());
+                Answer answer = forward(call.request(), leader);
                 catchUp();
                 return answer;
             } catch (IOException e) {
@@ -74,33 +84,57 @@ final class LeaderGate {
         }
     }
 
-    private Answer forward(Request request, String leader) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(leader + request.uri()).toURL().openConnection();
-        if (tls != null && connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(tls);
-        }
-        connection.setRequestMethod(request.method());
-        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-        connection.setReadTimeout(READ_TIMEOUT_MS);
-        connection.setRequestProperty(FORWARDED, "true");
+    private Answer forward(Request request, Leader leader) throws IOException {
+        HttpRequest.Builder copy = HttpRequest.newBuilder(
+                        URI.create(leader.identity().url() + request.uri()))
+                .method(request.method(), BodyPublishers.ofByteArray(request.content()))
+                .header(FORWARDED, "true");
         for (String name : FORWARDED_HEADERS) {
             if (request.header(name) != null) {
-                connection.setRequestProperty(name, request.header(name));
+                copy.header(name, request.header(name));
             }
         }
-        if (request.content().length > 0) {
-            connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(request.content().length);
-            connection.getOutputStream().write(request.content());
-        }
-        int status = connection.getResponseCode();
-        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            byte[] content = in == null ? new byte[0] : in.readNBytes(MAX_ANSWER_BYTES);
-            return new Answer(status, out -> {
-                out.write(content);
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        Future<HttpResponse<Void>> response = client().sendAsync(
+                        copy.build(),
+                        BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
+                                content.write(bytes, 0, Math.min(bytes.length, MAX_ANSWER_BYTES - content.size())))));
+        try {
+            return new Answer(await(response, leader).statusCode(), out -> {
+                content.writeTo(out);
                 return false;
             });
+        } finally {
+            response.cancel(true);
         }
+    }
+
+    /** A leader that is frozen keeps its connections open. Only the election tells that it is gone. */
+    private <T> T await(Future<T> response, Leader leader) throws IOException {
+        for (long waitedMs = 0; waitedMs < ANSWER_TIMEOUT_MS; waitedMs += CHECK_INTERVAL_MS) {
+            try {
+                return response.get(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                if (!election.apply(0).orElse(leader).equals(leader)) {
+                    throw new IOException("another leader was elected meanwhile. Try again.", e);
+                }
+            } catch (ExecutionException e) {
+                throw new IOException(e.getMessage(), e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("this registry shuts down", e);
+            }
+        }
+        throw new IOException("no answer within " + ANSWER_TIMEOUT_MS + " ms");
+    }
+
+    /** It starts a thread, which a registry that is alone never needs. */
+    private synchronized HttpClient client() {
+        if (client == null) {
+            HttpClient.Builder builder =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+            client = (tls == null ? builder : builder.sslContext(tls)).build();
+        }
+        return client;
     }
 }

@@ -15,6 +15,7 @@ final class MetadataRoutes {
 
     void addTo(Router router) {
         router.add("GET", "/", call -> Answer.json(SchemaJson.object()));
+        router.add("POST", "/", call -> Answer.json(SchemaJson.object()));
         router.add("GET", "/v1/metadata/id", call -> Answer.json(id()));
         router.add(
                 "GET",

@@ -9,10 +9,9 @@ import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.config.Listener;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.registry.election.Election;
-import io.barnabas.registry.service.Schemas;
+import io.barnabas.registry.service.SchemaTexts;
 import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Store;
-import io.barnabas.schema.CompatibilityLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,22 +47,20 @@ public final class RestApi implements AutoCloseable {
 
     /** Adds the routes. The ports are open before, because the election needs their numbers. */
     public void serve(Store store, Election election, String clusterId) {
-        LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls == null ? null : tls.socketFactory());
+        LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls == null ? null : tls.sslContext());
         addRoutes(
                 router,
                 store,
                 leader,
-                new Settings(store, config.compatibilityLevel(), config.modesCanChange()),
-                config.compatibilityLevel());
+                new Settings(store, config.compatibilityLevel(), config.validatesFields(), config.modesCanChange()));
         new MetadataRoutes(clusterId, config.groupId()).addTo(router);
         router.complete();
     }
 
-    static void addRoutes(
-            Router router, Store store, LeaderGate leader, Settings settings, CompatibilityLevel defaultLevel) {
-        Schemas schemas = new Schemas(store, defaultLevel);
-        new SchemaRoutes(store, schemas).addTo(router);
-        new SubjectRoutes(store, schemas, leader).addTo(router);
+    static void addRoutes(Router router, Store store, LeaderGate leader, Settings settings) {
+        SchemaTexts texts = new SchemaTexts(store);
+        new SchemaRoutes(store, settings, new SchemaView(texts)).addTo(router);
+        new SubjectRoutes(store, settings, texts, leader).addTo(router);
         new SettingRoutes(settings, leader).addTo(router);
     }
 

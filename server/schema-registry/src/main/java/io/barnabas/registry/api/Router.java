@@ -1,7 +1,6 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.http.Request;
-import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.service.RegistryException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +65,7 @@ final class Router {
         int query = request.uri().indexOf('?');
         List<String> segments =
                 segments(query < 0 ? request.uri() : request.uri().substring(0, query));
-        String context = Subject.DEFAULT_CONTEXT;
+        String context = null;
         if (segments.size() > 2 && segments.get(0).equals(CONTEXTS)) {
             context = context(segments.get(1));
             segments = segments.subList(2, segments.size());

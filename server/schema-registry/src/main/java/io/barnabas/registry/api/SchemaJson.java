@@ -5,18 +5,28 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
+import io.barnabas.registry.service.Contracts;
 import io.barnabas.registry.service.NewSchema;
+import io.barnabas.registry.service.NewSchema.TagChanges;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.Schemas;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaReference;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Schemas in requests and responses. */
 final class SchemaJson {
     private static final String AVRO = "AVRO";
-    private static final List<String> CONTRACT_FIELDS = List.of("metadata", "ruleSet");
+    private static final String FIELD = "sr_field";
+    private static final String RECORD = "sr_record";
 
     private SchemaJson() {}
 
@@ -28,20 +38,42 @@ final class SchemaJson {
         return JsonNodeFactory.instance.arrayNode();
     }
 
-    static NewSchema read(ObjectNode request) {
-        ObjectNode contract = object();
-        for (String name : CONTRACT_FIELDS) {
-            if (request.hasNonNull(name)) {
-                contract.set(name, request.get(name));
-            }
-        }
-        return new NewSchema(
+    static NewSchema read(Call call) {
+        ObjectNode request = call.content();
+        Content content = new Content(
                 request.hasNonNull("schemaType") ? request.get("schemaType").asText() : AVRO,
-                request.path("schema").asText(),
+                request.hasNonNull("schema") ? request.get("schema").asText() : "",
                 references(request.path("references")),
-                contract.isEmpty() ? null : contract,
+                Contracts.checked(request.path("metadata"), request.path("ruleSet")));
+        return new NewSchema(
+                content,
                 request.path("id").asInt(-1),
-                request.path("version").asInt(-1));
+                request.path("version").asInt(),
+                call.flag("normalize"),
+                new TagChanges(
+                        tags(request.path("schemaTagsToAdd")),
+                        tags(request.path("schemaTagsToRemove")),
+                        request.path("propagateSchemaTags").asBoolean()));
+    }
+
+    /**
+     * A request to register a version again with other tags, metadata or rules.
+     *
+     * @param next the number of the new version, unless the request names one
+     */
+    static NewSchema readTagging(ObjectNode request, Content old, int next) {
+        Contract contract = Contracts.checked(request.path("metadata"), request.path("ruleSet"))
+                .orElse(old.contract())
+                // Nothing is to come from the latest version.
+                .orElse(Contract.of(object(), object()))
+                .mergedWith(Contracts.checked(request.missingNode(), request.path("rulesToMerge")))
+                .withoutRules(texts(request.path("rulesToRemove")));
+        return new NewSchema(
+                old.withContract(contract),
+                -1,
+                request.path("newVersion").asInt(next),
+                false,
+                new TagChanges(tags(request.path("tagsToAdd")), tags(request.path("tagsToRemove")), false));
     }
 
     private static List<SchemaReference> references(JsonNode array) {
@@ -59,20 +91,62 @@ final class SchemaJson {
         return references;
     }
 
+    private static Map<SchemaEntity, Set<String>> tags(JsonNode array) {
+        Map<SchemaEntity, Set<String>> tags = new LinkedHashMap<>();
+        for (JsonNode part : array) {
+            JsonNode entity = part.path("schemaEntity");
+            String type = entity.path("entityType").asText();
+            if (!entity.path("entityPath").isTextual()
+                    || !part.path("tags").isArray()
+                    || !type.equalsIgnoreCase(FIELD) && !type.equalsIgnoreCase(RECORD)) {
+                throw new RegistryException(
+                        42201,
+                        "Tags need a list tags, and a schemaEntity with entityPath and the entityType " + FIELD + " or "
+                                + RECORD + ": " + part);
+            }
+            tags.computeIfAbsent(
+                            new SchemaEntity(entity.get("entityPath").asText(), type.equalsIgnoreCase(FIELD)),
+                            key -> new LinkedHashSet<>())
+                    .addAll(texts(part.get("tags")));
+        }
+        return tags;
+    }
+
+    private static Set<String> texts(JsonNode array) {
+        Set<String> texts = new LinkedHashSet<>();
+        array.forEach(element -> texts.add(element.asText()));
+        return texts;
+    }
+
+    /** @param wanted the tags to list; an asterisk for all */
+    static ArrayNode of(Map<SchemaEntity, Set<String>> tags, Collection<String> wanted) {
+        ArrayNode json = array();
+        tags.forEach((entity, all) -> {
+            List<String> found = all.stream()
+                    .filter(tag -> wanted.contains(tag) || wanted.contains("*"))
+                    .toList();
+            if (!found.isEmpty()) {
+                ObjectNode part = json.addObject();
+                part.putObject("schemaEntity")
+                        .put("entityPath", entity.path())
+                        .put("entityType", entity.isField() ? FIELD : RECORD);
+                found.forEach(part.putArray("tags")::add);
+            }
+        });
+        return json;
+    }
+
     /** A version with all that is known about it. */
     static ObjectNode of(SchemaVersion version) {
-        ObjectNode json = object().put("subject", version.subject().toString())
+        return object().put("subject", version.subject().toString())
                 .put("version", version.version())
-                .put("id", version.id());
-        return addContent(json, version.content());
+                .put("id", version.id())
+                .setAll(withoutSubject(version));
     }
 
-    /** A schema without its subjects. */
-    static ObjectNode of(Content content) {
-        return addContent(object(), content);
-    }
-
-    private static ObjectNode addContent(ObjectNode json, Content content) {
+    static ObjectNode withoutSubject(SchemaVersion version) {
+        Content content = version.content();
+        ObjectNode json = object().put("guid", version.guid().toString());
         if (!content.type().equals(AVRO)) {
             json.put("schemaType", content.type());
         }
@@ -86,9 +160,6 @@ final class SchemaJson {
                         .put("version", reference.version());
             }
         }
-        if (content.contract() != null) {
-            json.setAll(content.contract());
-        }
-        return json.put("schema", content.text());
+        return content.contract().addTo(json).put("schema", content.text());
     }
 }

@@ -2,13 +2,17 @@ package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.registry.model.Guids;
 import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
+import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.Schemas;
+import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Routes below {@code /schemas} and {@code /contexts}: schemas of all subjects. */
@@ -17,10 +21,14 @@ final class SchemaRoutes {
 
     private final Store store;
     private final Schemas schemas;
+    private final Settings settings;
+    private final SchemaView view;
 
-    SchemaRoutes(Store store, Schemas schemas) {
+    SchemaRoutes(Store store, Settings settings, SchemaView view) {
         this.store = store;
-        this.schemas = schemas;
+        this.schemas = new Schemas(store);
+        this.settings = settings;
+        this.view = view;
     }
 
     void addTo(Router router) {
@@ -31,12 +39,11 @@ final class SchemaRoutes {
                 call -> Answer.json(
                         SchemaJson.array().add("JSON").add("PROTOBUF").add("AVRO")));
         router.add("GET", "/schemas/ids/*", this::byId);
-        router.add(
-                "GET",
-                "/schemas/ids/*/schema",
-                call -> Answer.text(schema(call).content().text()));
+        router.add("GET", "/schemas/ids/*/schema", call -> Answer.text(view.text(call, schema(call))));
         router.add("GET", "/schemas/ids/*/subjects", this::subjects);
         router.add("GET", "/schemas/ids/*/versions", this::subjectVersions);
+        router.add("GET", "/schemas/guids/*", this::byGuid);
+        router.add("GET", "/schemas/guids/*/ids", this::idsOfGuid);
         router.add("GET", "/contexts", this::contexts);
     }
 
@@ -59,7 +66,16 @@ final class SchemaRoutes {
             found.add(version);
         }
         ArrayNode json = SchemaJson.array();
-        call.page(found).forEach(version -> json.add(SchemaJson.of(version)));
+        String ruleType = call.request().parameter("ruleType");
+        found.removeIf(
+                version -> !ruleType.isEmpty() && !version.content().contract().hasRuleOfType(ruleType));
+        Map<Subject, List<Subject>> aliases = call.flag("aliases") ? store.read(RegistryState::aliases) : Map.of();
+        for (SchemaVersion version : call.page(found)) {
+            ObjectNode element = SchemaJson.of(version);
+            aliases.getOrDefault(version.subject(), List.of())
+                    .forEach(alias -> element.withArrayProperty("aliases").add(alias.toString()));
+            json.add(element);
+        }
         return Answer.json(json);
     }
 
@@ -84,16 +100,37 @@ final class SchemaRoutes {
 
     private List<SchemaVersion> versions(Call call) {
         return schemas.byId(
-                call.id(), call.subject(call.request().parameter("subject")).toString());
+                call.id(), settings.resolveAlias(call.subject(call.request().parameter("subject"))));
     }
 
     private SchemaVersion schema(Call call) {
-        return schemas.formatted(versions(call).get(0), call.format());
+        return versions(call).get(0);
+    }
+
+    private List<SchemaVersion> versionsOfGuid(Call call) {
+        String text = call.arguments().get(0);
+        return schemas.byGuid(Guids.parse(text).orElseThrow(() -> RegistryException.schemaNotFound(text)));
+    }
+
+    private Answer byGuid(Call call) {
+        // A GUID does not tell the client in which context to look for the references.
+        SchemaVersion version = SchemaView.qualified(versionsOfGuid(call).get(0));
+        return Answer.json(view.json(call, version, SchemaJson::withoutSubject));
+    }
+
+    private Answer idsOfGuid(Call call) {
+        return Answer.json(SchemaJson.array()
+                .addAll(versionsOfGuid(call).stream()
+                        .map(version -> SchemaJson.object()
+                                .put("context", version.subject().context())
+                                .put("id", version.id()))
+                        .distinct()
+                        .toList()));
     }
 
     private Answer byId(Call call) {
         SchemaVersion schema = schema(call);
-        ObjectNode json = SchemaJson.of(schema.content());
+        ObjectNode json = view.json(call, schema, SchemaJson::withoutSubject);
         if (call.flag("fetchMaxId")) {
             json.put("maxId", schemas.maxId(schema.subject()));
         }

@@ -30,9 +30,7 @@ final class SettingRoutes {
     }
 
     private Answer changeConfig(Call call) {
-        ObjectNode request = call.content();
-        settings.changeConfig(call.scope(), request);
-        return Answer.json(request);
+        return Answer.json(settings.changeConfig(call.scope(), call.content()));
     }
 
     private Answer changeMode(Call call) {

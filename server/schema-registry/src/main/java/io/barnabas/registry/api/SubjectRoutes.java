@@ -3,27 +3,38 @@ package io.barnabas.registry.api;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.service.Deletions;
 import io.barnabas.registry.service.NewSchema;
+import io.barnabas.registry.service.Registrations;
 import io.barnabas.registry.service.RegistryException;
+import io.barnabas.registry.service.SchemaTexts;
 import io.barnabas.registry.service.Schemas;
+import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Store;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Routes below {@code /subjects} and {@code /compatibility}. */
 final class SubjectRoutes {
     private final Store store;
+    private final Settings settings;
     private final Schemas schemas;
+    private final Registrations registrations;
+    private final SchemaView view;
     private final Deletions deletions;
     private final LeaderGate leader;
 
-    SubjectRoutes(Store store, Schemas schemas, LeaderGate leader) {
+    SubjectRoutes(Store store, Settings settings, SchemaTexts texts, LeaderGate leader) {
         this.store = store;
-        this.schemas = schemas;
+        this.settings = settings;
+        this.schemas = new Schemas(store);
+        this.registrations = new Registrations(store, settings, texts);
+        this.view = new SchemaView(texts);
         this.deletions = new Deletions(store);
         this.leader = leader;
     }
@@ -34,15 +45,22 @@ final class SubjectRoutes {
         router.add("DELETE", "/subjects/*", leader.only(this::deleteSubject));
         router.add("GET", "/subjects/*/versions", this::versions);
         router.add("POST", "/subjects/*/versions", this::register);
-        router.add("GET", "/subjects/*/versions/*", call -> Answer.json(SchemaJson.of(version(call))));
+        router.add("GET", "/subjects/*/versions/*", call -> answer(call, version(call)));
         router.add("DELETE", "/subjects/*/versions/*", leader.only(this::deleteVersion));
-        router.add(
-                "GET",
-                "/subjects/*/versions/*/schema",
-                call -> Answer.text(version(call).content().text()));
+        router.add("GET", "/subjects/*/versions/*/schema", call -> Answer.text(view.text(call, version(call))));
         router.add("GET", "/subjects/*/versions/*/referencedby", this::referencedBy);
+        router.add("POST", "/subjects/*/versions/*/tags", leader.only(this::changeTags));
+        router.add("GET", "/subjects/*/metadata", this::latestWithMetadata);
         router.add("POST", "/compatibility/subjects/*/versions", this::checkAll);
         router.add("POST", "/compatibility/subjects/*/versions/*", this::checkOne);
+    }
+
+    private Subject subject(Call call) {
+        return settings.resolveAlias(call.subject());
+    }
+
+    private Answer answer(Call call, SchemaVersion version) {
+        return Answer.json(view.json(call, version, SchemaJson::of));
     }
 
     private static Predicate<SchemaVersion> visible(Call call) {
@@ -53,27 +71,28 @@ final class SubjectRoutes {
 
     private Answer list(Call call) {
         boolean hasPrefix = call.request().parameters().containsKey("subjectPrefix");
-        String prefix = hasPrefix || !call.context().equals(Subject.DEFAULT_CONTEXT)
-                ? call.request().parameter("subjectPrefix")
-                : ":*:";
+        String prefix = hasPrefix || call.context() != null ? call.request().parameter("subjectPrefix") : ":*:";
         ArrayNode names = SchemaJson.array();
         call.page(SchemaRoutes.startingWith(store, call, prefix, visible(call)).stream()
-                        .map(version -> version.subject().toString())
+                        .map(SchemaVersion::subject)
                         .distinct()
+                        .filter(subject -> !call.flag("deletedOnly")
+                                || schemas.liveVersions(subject).isEmpty())
+                        .map(Subject::toString)
                         .toList())
                 .forEach(names::add);
         return Answer.json(names);
     }
 
     private Answer versions(Call call) {
-        List<SchemaVersion> found = store.read(state -> state.select(call.subject(), visible(call)));
+        List<SchemaVersion> found = store.read(state -> state.select(subject(call), visible(call)));
         if (found.isEmpty()) {
             // Another registry may have written it a moment ago.
             store.catchUp();
-            found = store.read(state -> state.select(call.subject(), visible(call)));
+            found = store.read(state -> state.select(subject(call), visible(call)));
         }
         if (found.isEmpty()) {
-            throw RegistryException.subjectNotFound(call.subject());
+            throw RegistryException.subjectNotFound(subject(call));
         }
         ArrayNode numbers = SchemaJson.array();
         call.page(found).forEach(version -> numbers.add(version.version()));
@@ -81,69 +100,85 @@ final class SubjectRoutes {
     }
 
     private SchemaVersion version(Call call) {
-        return schemas.formatted(schemas.version(call.subject(), call.version(), call.flag("deleted")), call.format());
+        return schemas.version(subject(call), call.version(), call.flag("deleted"));
     }
 
     private Answer referencedBy(Call call) {
         ArrayNode ids = SchemaJson.array();
-        call.page(schemas.referencedBy(schemas.version(call.subject(), call.version(), true)))
+        call.page(schemas.referencedBy(schemas.version(subject(call), call.version(), true)))
                 .forEach(ids::add);
         return Answer.json(ids);
     }
 
+    private Answer latestWithMetadata(Call call) {
+        List<String> keys = call.parameters("key");
+        List<String> values = call.parameters("value");
+        if (keys.size() != values.size()) {
+            throw new RegistryException(400, "Each key needs a value");
+        }
+        Map<String, String> properties = new HashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            properties.put(keys.get(i), values.get(i));
+        }
+        return answer(call, schemas.latestWith(subject(call), properties, call.flag("deleted")));
+    }
+
     private Answer lookUp(Call call) {
-        Content content = schemas.content(call.subject(), SchemaJson.read(call.content()));
+        NewSchema schema = SchemaJson.read(call);
         boolean includeDeleted = call.flag("deleted");
-        Optional<SchemaVersion> found = schemas.find(call.subject(), content, includeDeleted);
-        if (found.isEmpty()) {
-            store.catchUp();
-            found = schemas.find(call.subject(), content, includeDeleted);
-        }
-        if (found.isEmpty()) {
-            schemas.version(call.subject(), Schemas.LATEST, includeDeleted);
-            throw new RegistryException(40403, "Schema not found");
-        }
-        return Answer.json(SchemaJson.of(schemas.formatted(found.get(), call.format())));
+        return answer(
+                call,
+                schemas.orElseCaughtUp(() -> registrations.lookUp(subject(call), schema, includeDeleted))
+                        .orElseThrow(() -> schemas.notFoundIn(subject(call), includeDeleted)));
     }
 
     private Answer register(Call call) {
-        Subject subject = call.subject();
-        NewSchema schema = SchemaJson.read(call.content());
-        Content content = schemas.content(subject, schema);
-        Optional<SchemaVersion> existing =
-                schemas.find(subject, content, false).filter(version -> schema.id() < 0 || schema.id() == version.id());
-        return existing.isPresent()
-                ? registered(existing.get())
-                : leader.only(onLeader -> registered(schemas.register(subject, schema, content)))
-                        .handle(call);
+        NewSchema schema = SchemaJson.read(call);
+        return registrations
+                .existing(subject(call), schema)
+                .map(version -> registered(call, schema, version))
+                .orElseGet(() -> leader.only(onLeader -> register(call, schema)).handle(call));
     }
 
-    private static Answer registered(SchemaVersion version) {
+    private Answer changeTags(Call call) {
+        Content old = version(call).content();
+        int next = schemas.version(subject(call), Schemas.LATEST, true).version() + 1;
+        return register(call, SchemaJson.readTagging(call.content(), old, next));
+    }
+
+    private Answer register(Call call, NewSchema schema) {
+        return registered(call, schema, registrations.register(call.subject(), schema));
+    }
+
+    /** A client gets the schema back if the registry may have added to it. */
+    private Answer registered(Call call, NewSchema schema, SchemaVersion version) {
         ObjectNode json = SchemaJson.object().put("id", version.id());
-        if (version.content().contract() != null) {
-            json.put("version", version.version()).setAll(SchemaJson.of(version.content()));
-        }
-        return Answer.json(json);
+        return Answer.json(
+                version.content().contract().equals(Contract.NONE)
+                                && schema.tags().isEmpty()
+                        ? json.put("guid", version.guid().toString())
+                        : json.put("version", version.version())
+                                .setAll(view.json(call, version, SchemaJson::withoutSubject)));
     }
 
     private Answer deleteSubject(Call call) {
         ArrayNode numbers = SchemaJson.array();
-        deletions.deleteSubject(call.subject(), call.flag("permanent")).forEach(numbers::add);
+        deletions.deleteSubject(subject(call), call.flag("permanent")).forEach(numbers::add);
         return Answer.json(numbers);
     }
 
     private Answer deleteVersion(Call call) {
-        int deleted = deletions.deleteVersion(call.subject(), call.version(), call.flag("permanent"));
+        int deleted = deletions.deleteVersion(subject(call), call.version(), call.flag("permanent"));
         return Answer.text(Integer.toString(deleted));
     }
 
     private Answer checkAll(Call call) {
-        return check(call, schemas.liveVersions(call.subject()));
+        return check(call, schemas.liveVersions(subject(call)));
     }
 
     private Answer checkOne(Call call) {
         int number = call.version();
-        List<SchemaVersion> live = schemas.liveVersions(call.subject());
+        List<SchemaVersion> live = schemas.liveVersions(subject(call));
         if (number == Schemas.LATEST) {
             return check(call, live.subList(Math.max(0, live.size() - 1), live.size()));
         }
@@ -159,8 +194,7 @@ final class SubjectRoutes {
         boolean isVerbose = call.flag("verbose");
         List<String> reasons;
         try {
-            Content content = schemas.content(call.subject(), SchemaJson.read(call.content()));
-            reasons = schemas.reasonsAgainst(call.subject(), content, previous);
+            reasons = registrations.reasonsAgainst(subject(call), SchemaJson.read(call), previous);
         } catch (RegistryException e) {
             if (!isVerbose || e.code() != 42201) {
                 throw e;

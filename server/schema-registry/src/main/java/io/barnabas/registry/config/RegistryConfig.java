@@ -29,11 +29,11 @@ public final class RegistryConfig {
     private static final int ZOOKEEPER_TIMEOUT_MS = 6_000;
     private static final String ENGINE = "ssl.engine.factory.class";
 
-    /** Settings of Confluent's registry that add authentication, authorization, TLS, limits or protections for browsers. */
+    /** Settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections for browsers. */
     private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths"
             + "|inter\\.instance\\.listener\\.name$|(schema|subject)\\.search\\.\\w+\\.limit$).*"
             + "(auth|ssl|secur|initializor|extension|public\\.key|listener\\.|\\.limit|dos\\.filter"
-            + "|csrf|sni\\.|hsts|nosniff|http\\.headers|reject\\.)");
+            + "|csrf|sni\\.|hsts|nosniff|http\\.headers|reject\\.|\\.validate\\.|encoder\\.secret)");
 
     private final Map<String, String> settings;
     private final Map<String, Object> values;
@@ -228,6 +228,10 @@ public final class RegistryConfig {
                                     .map(level -> level.name().toLowerCase(Locale.ROOT))
                                     .collect(Collectors.joining(", ")));
         }
+    }
+
+    public boolean validatesFields() {
+        return flag(RegistryKeys.VALIDATE_FIELDS);
     }
 
     public boolean modesCanChange() {

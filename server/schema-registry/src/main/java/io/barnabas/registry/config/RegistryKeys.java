@@ -33,6 +33,7 @@ final class RegistryKeys {
     static final String OLD_SCHEME = "schema.registry.inter.instance.protocol";
     static final String LEVEL = "schema.compatibility.level";
     static final String OLD_LEVEL = "avro.compatibility.level";
+    static final String VALIDATE_FIELDS = "schema.validate.fields";
     static final String MODES_CAN_CHANGE = "mode.mutability";
     static final String ELIGIBLE = "leader.eligibility";
     static final String OLD_ELIGIBLE = "master.eligibility";
@@ -66,6 +67,7 @@ final class RegistryKeys {
                 string(OLD_SCHEME, "http", LOW, "Old name of " + SCHEME + "."),
                 string(LEVEL, null, HIGH, "The compatibility level of subjects without one of their own."),
                 string(OLD_LEVEL, "backward", LOW, "Old name of " + LEVEL + "."),
+                bool(VALIDATE_FIELDS, false, LOW, "The default of a subject's setting validateFields."),
                 bool(MODES_CAN_CHANGE, true, LOW, "Whether clients may change modes."),
                 bool(ELIGIBLE, true, MEDIUM, "Whether this registry may become the leader."),
                 bool(OLD_ELIGIBLE, true, LOW, "Old name of " + ELIGIBLE + "."),

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
-/** The schemas of one context, by subject and by id. */
+/** The schemas of one context, by subject, id and GUID. */
 final class ContextSchemas {
     private final NavigableMap<String, NavigableMap<Integer, SchemaVersion>> subjects = new TreeMap<>();
     private final Map<Integer, List<SchemaVersion>> byId = new HashMap<>();
     private final Map<Content, Integer> ids = new HashMap<>();
+    private final Map<UUID, List<SchemaVersion>> byGuid = new HashMap<>();
     private int maxId;
 
     void put(SchemaVersion version) {
@@ -28,6 +30,7 @@ final class ContextSchemas {
                 ? version.withContent(same.get(0).content())
                 : version;
         same.add(added);
+        byGuid.computeIfAbsent(added.guid(), guid -> new ArrayList<>(1)).add(added);
         versions.put(version.version(), added);
         ids.putIfAbsent(added.content(), added.id());
         maxId = Math.max(maxId, added.id());
@@ -45,6 +48,8 @@ final class ContextSchemas {
     }
 
     private void unlink(SchemaVersion version) {
+        byGuid.get(version.guid()).remove(version);
+        byGuid.remove(version.guid(), List.of());
         List<SchemaVersion> same = byId.get(version.id());
         same.remove(version);
         if (same.isEmpty()) {
@@ -63,6 +68,10 @@ final class ContextSchemas {
 
     List<SchemaVersion> byId(int id) {
         return byId.getOrDefault(id, List.of());
+    }
+
+    List<SchemaVersion> byGuid(UUID guid) {
+        return byGuid.getOrDefault(guid, List.of());
     }
 
     /** Null if no version has this content. */

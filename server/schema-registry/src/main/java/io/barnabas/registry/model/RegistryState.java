@@ -3,12 +3,17 @@ package io.barnabas.registry.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The state of the registry after the records that were applied to it. Not thread-safe. */
 public final class RegistryState {
@@ -17,6 +22,7 @@ public final class RegistryState {
     private final NavigableMap<String, ContextSchemas> contexts = new TreeMap<>();
     private final Map<Subject, ObjectNode> configs = new HashMap<>();
     private final Map<Subject, Mode> modes = new HashMap<>();
+    private final Set<String> declared = new HashSet<>();
 
     public void put(SchemaVersion version) {
         contexts.computeIfAbsent(version.subject().context(), name -> new ContextSchemas())
@@ -66,10 +72,21 @@ public final class RegistryState {
         return configs.get(scope);
     }
 
-    /** The configuration that applies to a subject: its own, or that of its context; null if there is none. */
-    public ObjectNode configFor(Subject subject) {
-        ObjectNode own = configs.get(subject);
-        return own == null ? configs.get(subject.wholeContext()) : own;
+    /** The subject that an alias stands for, or else the subject itself. An alias of an alias is not followed. */
+    public Subject resolveAlias(Subject subject) {
+        ObjectNode config = configs.get(subject);
+        String alias = config == null || subject.isContext()
+                ? ""
+                : config.path(Config.ALIAS).asText("");
+        return alias.isEmpty() ? subject : subject.resolve(alias);
+    }
+
+    /** The aliases of each subject that has some. */
+    public Map<Subject, List<Subject>> aliases() {
+        return configs.keySet().stream()
+                .filter(alias -> !resolveAlias(alias).equals(alias))
+                .sorted()
+                .collect(Collectors.groupingBy(this::resolveAlias));
     }
 
     /** The mode of exactly this scope, or null. */
@@ -117,12 +134,52 @@ public final class RegistryState {
         return context(subject).maxId();
     }
 
-    public List<String> contexts() {
-        List<String> names = new ArrayList<>(contexts.keySet());
-        if (!contexts.containsKey(Subject.DEFAULT_CONTEXT)) {
-            names.add(0, Subject.DEFAULT_CONTEXT);
+    /** The versions with a GUID in all contexts, deleted ones included. */
+    public List<SchemaVersion> byGuid(UUID guid) {
+        return contexts.values().stream()
+                .flatMap(context -> context.byGuid(guid).stream())
+                .toList();
+    }
+
+    /** Notes whether a context has a record of its own. Confluent's registry lists only those that do. */
+    public void setDeclared(String context, boolean isDeclared) {
+        if (isDeclared) {
+            declared.add(context);
+        } else {
+            declared.remove(context);
         }
-        return names;
+    }
+
+    public boolean isDeclared(String context) {
+        return declared.contains(context);
+    }
+
+    public List<String> contexts() {
+        Set<String> names = new TreeSet<>(contexts.keySet());
+        names.addAll(declared);
+        names.add(Subject.DEFAULT_CONTEXT);
+        return List.copyOf(names);
+    }
+
+    /** The versions that are not deleted, the oldest first. */
+    public List<SchemaVersion> liveVersions(Subject subject) {
+        return select(subject, version -> !version.isDeleted());
+    }
+
+    /** The versions that use one directly and are not deleted. */
+    public List<SchemaVersion> referencing(SchemaVersion target) {
+        List<SchemaVersion> found = new ArrayList<>();
+        for (String context : contexts.keySet()) {
+            found.addAll(select(
+                    new Subject(context, ""),
+                    version -> !version.isDeleted()
+                            && version.content().references().stream()
+                                    .anyMatch(reference -> reference.version() == target.version()
+                                            && version.subject()
+                                                    .resolve(reference.subject())
+                                                    .equals(target.subject()))));
+        }
+        return found;
     }
 
     /** All versions in a scope that fulfil a condition, in order. The scope is a subject or a whole context. */

@@ -27,6 +27,11 @@ public record Subject(String context, String name) implements Comparable<Subject
         return new Subject(DEFAULT_CONTEXT, text);
     }
 
+    /** The subject that a reference or an alias of this one means: in the same context, unless it names another one. */
+    public Subject resolve(String other) {
+        return other.startsWith(":.") ? parse(other) : new Subject(context, other);
+    }
+
     public boolean isInDefaultContext() {
         return context.equals(DEFAULT_CONTEXT);
     }

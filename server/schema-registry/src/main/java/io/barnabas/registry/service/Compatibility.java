@@ -1,57 +1,30 @@
 package io.barnabas.registry.service;
 
-import io.barnabas.registry.model.RegistryState;
+import io.barnabas.registry.model.Config;
+import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
-import io.barnabas.registry.model.Subject;
-import io.barnabas.registry.storage.Store;
 import io.barnabas.schema.CompatibilityLevel;
+import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** Compares a schema with the versions of its subject. */
+/** Decides whether a schema may become the next version of its subject. */
 final class Compatibility {
     private static final int MAX_QUOTED_CHARS = 10_240;
+    /** The property of the metadata that lists, with commas, the names that no field may have. */
+    private static final String RESERVED = "confluent:reserved";
 
-    private final Store store;
+    private static final String RESERVED_PREFIX = "$$";
+
     private final SchemaTexts texts;
-    private final CompatibilityLevel defaultLevel;
 
-    Compatibility(Store store, SchemaTexts texts, CompatibilityLevel defaultLevel) {
-        this.store = store;
+    Compatibility(SchemaTexts texts) {
         this.texts = texts;
-        this.defaultLevel = defaultLevel;
-    }
-
-    CompatibilityLevel defaultLevel() {
-        return defaultLevel;
-    }
-
-    /** The level of this name, in upper or lower case. */
-    static Optional<CompatibilityLevel> level(String name) {
-        return Arrays.stream(CompatibilityLevel.values())
-                .filter(level -> level.name().equals(name.toUpperCase(Locale.ROOT)))
-                .findFirst();
-    }
-
-    /** The level that applies to a subject. */
-    CompatibilityLevel level(Subject subject) {
-        return store.read(state -> level(state, subject, defaultLevel));
-    }
-
-    /** The level of a subject, or else that of its context. A configuration need not have a level. */
-    static CompatibilityLevel level(RegistryState state, Subject subject, CompatibilityLevel defaultLevel) {
-        return Stream.of(subject, subject.wholeContext())
-                .map(state::config)
-                .filter(Objects::nonNull)
-                .flatMap(config -> level(config.path("compatibilityLevel").asText()).stream())
-                .findFirst()
-                .orElse(defaultLevel);
     }
 
     /**
@@ -59,34 +32,79 @@ final class Compatibility {
      *
      * @param previous the versions to compare it with, the oldest first
      * @return the reasons, followed by the version that they are about; empty if it is allowed
+     * @throws RegistryException if it is not valid as a new schema
      */
-    List<String> reasonsAgainst(Subject subject, ParsedSchema candidate, List<SchemaVersion> previous) {
-        CompatibilityLevel level = level(subject);
-        if (level == CompatibilityLevel.NONE || previous.isEmpty()) {
-            return List.of();
-        }
-        List<SchemaVersion> compared = level.isTransitive() ? previous : List.of(previous.get(previous.size() - 1));
-        List<ParsedSchema> schemas = new ArrayList<>();
-        for (SchemaVersion version : compared) {
-            if (!version.content().type().equals(candidate.type().name())) {
-                return explained(List.of("Incompatible because of different schema type"), version, level);
-            }
-            schemas.add(texts.parse(subject, version.content()));
-        }
-        List<String> reasons = level.reasonsAgainst(candidate, schemas);
-        if (reasons.isEmpty()) {
+    List<String> reasonsAgainst(Draft draft, List<SchemaVersion> previous) {
+        Config config = draft.config();
+        Contract contract = draft.content().contract();
+        ParsedSchema candidate = validated(draft);
+        List<SchemaVersion> group = inGroup(previous, config.group(), contract);
+        List<String> reasons = config.validatesFields() ? reservations(candidate, contract, group) : List.of();
+        CompatibilityLevel level = config.level();
+        if (!reasons.isEmpty() || level == CompatibilityLevel.NONE) {
             return reasons;
         }
-        int culprit = compared.size() - 1;
-        while (culprit > 0
-                && level.reasonsAgainst(candidate, List.of(schemas.get(culprit)))
-                        .isEmpty()) {
-            culprit--;
+        int oldest = level.isTransitive() ? 0 : Math.max(0, group.size() - 1);
+        for (int i = group.size() - 1; i >= oldest; i--) {
+            SchemaVersion old = group.get(i);
+            reasons = old.content().type().equals(candidate.type().name())
+                    ? level.reasonsAgainst(candidate, texts.parse(old.subject(), old.content()))
+                    : List.of("Incompatible because of different schema type");
+            if (!reasons.isEmpty()) {
+                return explained(reasons, old, config);
+            }
         }
-        return explained(reasons, compared.get(culprit), level);
+        return List.of();
     }
 
-    private static List<String> explained(List<String> reasons, SchemaVersion old, CompatibilityLevel level) {
+    private ParsedSchema validated(Draft draft) {
+        ParsedSchema schema = texts.parse(draft.subject(), draft.content());
+        try {
+            schema.validateAsNew();
+        } catch (InvalidSchemaException e) {
+            throw SchemaTexts.invalid(draft.subject(), draft.content(), e);
+        }
+        if (draft.config().validatesFields()
+                && schema.topLevelFields().stream().anyMatch(name -> name.startsWith(RESERVED_PREFIX))) {
+            throw RegistryException.invalidSchema("Names of fields must not begin with " + RESERVED_PREFIX);
+        }
+        return schema;
+    }
+
+    /** A schema that names no group must be compatible with all versions. */
+    private static List<SchemaVersion> inGroup(List<SchemaVersion> versions, String property, Contract contract) {
+        String group = property.isEmpty() ? null : contract.property(property);
+        return versions.stream()
+                .filter(version -> group == null
+                        || group.equals(version.content().contract().property(property)))
+                .toList();
+    }
+
+    private static List<String> reservations(ParsedSchema schema, Contract contract, List<SchemaVersion> previous) {
+        Set<String> reserved = reserved(contract);
+        List<String> reasons = new ArrayList<>();
+        reserved.stream()
+                .filter(schema.topLevelFields()::contains)
+                .forEach(name -> reasons.add("The field " + name + " has a name that " + RESERVED + " lists"));
+        if (!previous.isEmpty()) {
+            reserved(previous.get(previous.size() - 1).content().contract()).stream()
+                    .filter(name -> !reserved.contains(name))
+                    .forEach(name -> reasons.add("The name " + name + " must stay in " + RESERVED));
+        }
+        return reasons;
+    }
+
+    private static Set<String> reserved(Contract contract) {
+        String names = contract.property(RESERVED);
+        return names == null
+                ? Set.of()
+                : Arrays.stream(names.split(","))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<String> explained(List<String> reasons, SchemaVersion old, Config config) {
         List<String> explained = new ArrayList<>(reasons);
         String text = old.content().text();
         explained.add("{oldSchemaVersion: " + old.version() + "}");
@@ -94,7 +112,7 @@ final class Compatibility {
                 text.length() > MAX_QUOTED_CHARS
                         ? "{oldSchema: <truncated> '" + text.substring(0, MAX_QUOTED_CHARS) + "...'}"
                         : "{oldSchema: '" + text + "'}");
-        explained.add("{validateFields: 'false', compatibility: '" + level + "'}");
+        explained.add("{validateFields: '" + config.validatesFields() + "', compatibility: '" + config.level() + "'}");
         return explained;
     }
 }

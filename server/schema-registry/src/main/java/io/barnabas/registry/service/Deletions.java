@@ -58,7 +58,7 @@ public final class Deletions {
     }
 
     private static void throwIfReferenced(RegistryState state, SchemaVersion version) {
-        if (!Schemas.referencing(state, version).isEmpty()) {
+        if (!state.referencing(version).isEmpty()) {
             throw new RegistryException(
                     42206,
                     "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + version.subject()

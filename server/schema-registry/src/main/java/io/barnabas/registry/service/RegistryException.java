@@ -33,7 +33,7 @@ public final class RegistryException extends RuntimeException {
         return new RegistryException(40402, "Version " + version + " not found.");
     }
 
-    static RegistryException schemaNotFound(int id) {
+    public static RegistryException schemaNotFound(Object id) {
         return new RegistryException(40403, "Schema " + id + " not found");
     }
 

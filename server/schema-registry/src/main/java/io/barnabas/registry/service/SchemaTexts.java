@@ -22,17 +22,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses schemas together with the registered ones that they use. */
-final class SchemaTexts {
+public final class SchemaTexts {
     private static final int MAX_REFERENCED = 1_000;
     private static final int LATEST = -1;
     private static final int MAX_CACHED = 200;
     /** A parsed schema takes many times the memory of its text. */
-    private static final int MAX_CACHED_CHARS = 16 * 1024;
+    private static final int MAX_CACHED_CHARS = 2 << 20;
+    /** Larger schemas are parsed one at a time, because parsing takes even more. */
+    private static final int SMALL_CHARS = 64 << 10;
 
     private final Store store;
-    private final BoundedCache<SchemaText, ParsedSchema> parsed = new BoundedCache<>(MAX_CACHED);
+    private final Object largeSchemas = new Object();
+    private final BoundedCache<SchemaText, Parsed> parsed =
+            new BoundedCache<>(MAX_CACHED, MAX_CACHED_CHARS, Parsed::chars);
 
-    SchemaTexts(Store store) {
+    private record Parsed(ParsedSchema schema, long chars) {}
+
+    public SchemaTexts(Store store) {
         this.store = store;
     }
 
@@ -42,24 +48,34 @@ final class SchemaTexts {
      * @param subject names the context in which its references are looked up
      * @throws RegistryException if it is not valid
      */
-    ParsedSchema parse(Subject subject, Content content) {
+    public ParsedSchema parse(Subject subject, Content content) {
         SchemaText text = new SchemaText(
                 type(content.type()), content.text(), content.references(), store.read(state -> new Resolution(state)
                         .resolve(subject, content.references())));
-        ParsedSchema known = parsed.get(text);
-        if (known != null) {
-            return known;
-        }
         try {
-            ParsedSchema schema = SchemaParser.parse(text);
-            if (content.text().length() <= MAX_CACHED_CHARS) {
-                parsed.put(text, schema);
+            if (text.chars() <= SMALL_CHARS) {
+                return parse(text);
             }
-            return schema;
+            synchronized (largeSchemas) {
+                return parse(text);
+            }
         } catch (InvalidSchemaException e) {
-            throw RegistryException.invalidSchema("Invalid schema of type " + content.type() + " for subject '"
-                    + subject + "', details: " + e.getMessage());
+            throw invalid(subject, content, e);
         }
+    }
+
+    private ParsedSchema parse(SchemaText text) throws InvalidSchemaException {
+        Parsed known = parsed.get(text);
+        if (known == null) {
+            known = new Parsed(SchemaParser.parse(text), text.chars());
+            parsed.put(text, known);
+        }
+        return known.schema();
+    }
+
+    static RegistryException invalid(Subject subject, Content content, InvalidSchemaException e) {
+        return RegistryException.invalidSchema("Invalid schema of type " + content.type() + " for subject '" + subject
+                + "', details: " + e.getMessage());
     }
 
     private static SchemaType type(String name) {
@@ -86,14 +102,8 @@ final class SchemaTexts {
         return List.copyOf(numbered);
     }
 
-    /** The subject that a reference means: in the context of the schema that has it, unless it names another one. */
-    static Subject target(Subject from, SchemaReference reference) {
-        Subject target = Subject.parse(reference.subject());
-        return reference.subject().startsWith(":.") ? target : new Subject(from.context(), target.name());
-    }
-
     private static SchemaVersion find(RegistryState state, Subject from, SchemaReference reference) {
-        Subject target = target(from, reference);
+        Subject target = from.resolve(reference.subject());
         Optional<SchemaVersion> found = reference.version() == LATEST
                 ? state.latest(target)
                 : Optional.ofNullable(state.versions(target).get(reference.version()));

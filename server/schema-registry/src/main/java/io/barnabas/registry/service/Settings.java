@@ -2,7 +2,9 @@ package io.barnabas.registry.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.registry.model.Config;
 import io.barnabas.registry.model.Mode;
 import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
@@ -12,21 +14,33 @@ import io.barnabas.registry.storage.Store;
 import io.barnabas.schema.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Compatibility levels and modes: global ones, and those of contexts and subjects. */
+/** Configurations and modes: global ones, and those of contexts and subjects. */
 public final class Settings {
-    private static final String LEVEL = "compatibilityLevel";
     private static final String LEVEL_IN_REQUESTS = "compatibility";
+    /** Settings of Confluent's registry 8, with the value that says what this registry does. */
+    private static final Map<String, String> FIXED = Map.of(
+            "compatibilityPolicy",
+            "STRICT",
+            "validateNewSchemas",
+            "false",
+            "validateRules",
+            "false",
+            "aliasForDeks",
+            "");
 
     private final Store store;
-    private final CompatibilityLevel defaultLevel;
+    private final Config defaults;
     private final boolean modesCanChange;
 
-    public Settings(Store store, CompatibilityLevel defaultLevel, boolean modesCanChange) {
+    /** @param validatesFields the default of {@link Config#VALIDATE_FIELDS} */
+    public Settings(Store store, CompatibilityLevel defaultLevel, boolean validatesFields, boolean modesCanChange) {
         this.store = store;
-        this.defaultLevel = defaultLevel;
         this.modesCanChange = modesCanChange;
+        ObjectNode fields = copyOf(null).put(Config.LEVEL, defaultLevel.name());
+        this.defaults = new Config(validatesFields ? fields.put(Config.VALIDATE_FIELDS, true) : fields);
     }
 
     static void throwIfReadOnly(Subject subject, Mode mode) {
@@ -35,14 +49,31 @@ public final class Settings {
         }
     }
 
+    /** Each setting of a subject, or else that of its context, or else the default. */
+    Config effective(Subject subject) {
+        return store.read(state -> effective(state, subject));
+    }
+
+    private Config effective(RegistryState state, Subject subject) {
+        return defaults.overriddenBy(state.config(subject.wholeContext())).overriddenBy(state.config(subject));
+    }
+
+    /** The subject that an alias stands for, or else the subject itself. */
+    public Subject resolveAlias(Subject subject) {
+        return store.read(state -> state.resolveAlias(subject));
+    }
+
     /**
      * The configuration of a subject, a context or the registry.
      *
-     * @param orInherited whether to return the one that applies if it has none of its own
+     * @param orInherited whether to add the settings that apply where it has none of its own
      */
     public ObjectNode config(Subject scope, boolean orInherited) {
-        ObjectNode own = store.read(state -> orInherited ? state.configFor(scope) : state.config(scope));
-        if (own == null && !orInherited && !scope.equals(Subject.GLOBAL)) {
+        if (orInherited || scope.equals(Subject.GLOBAL)) {
+            return effective(scope).fields();
+        }
+        ObjectNode own = store.read(state -> state.config(scope));
+        if (own == null) {
             throw new RegistryException(
                     40408, "Subject '" + scope + "' does not have subject-level compatibility configured");
         }
@@ -51,8 +82,7 @@ public final class Settings {
 
     /** Clients expect a level in every configuration, also if it is inherited. */
     private ObjectNode withLevel(RegistryState state, Subject scope, ObjectNode config) {
-        return copyOf(config)
-                .put(LEVEL, Compatibility.level(state, scope, defaultLevel).name());
+        return copyOf(config).put(Config.LEVEL, effective(state, scope).level().name());
     }
 
     private static ObjectNode copyOf(ObjectNode config) {
@@ -60,31 +90,72 @@ public final class Settings {
     }
 
     /**
-     * Changes a configuration. Fields that the request does not have stay as they are.
+     * Changes a configuration. Fields that the request does not have stay as they are, and a null removes one.
      *
      * @param request in the format of the REST API
+     * @return its fields that are settings. Confluent's registry also drops the others without an error
      */
-    public void changeConfig(Subject scope, ObjectNode request) {
-        ObjectNode changes = request.deepCopy();
+    public ObjectNode changeConfig(Subject scope, ObjectNode request) {
+        ObjectNode accepted = copyOf(null);
+        request.forEachEntry((name, value) -> {
+            if (isSetting(scope, name, value)) {
+                accepted.set(name, value);
+            }
+        });
+        ObjectNode changes = accepted.deepCopy();
         JsonNode level = changes.remove(LEVEL_IN_REQUESTS);
-        changes.remove(LEVEL);
         if (level != null && !level.isNull()) {
-            CompatibilityLevel parsed = Compatibility.level(level.asText())
+            CompatibilityLevel parsed = Config.level(level.asText())
                     .orElseThrow(() -> new RegistryException(
                             42203,
                             "Invalid compatibility level. Valid values are none, backward, forward, full,"
                                     + " backward_transitive, forward_transitive, and full_transitive"));
-            changes.put(LEVEL, parsed.name());
+            changes.put(Config.LEVEL, parsed.name());
         }
         store.write(() -> store.read(state -> {
             throwIfReadOnly(scope, state.modeFor(scope));
             ObjectNode old = state.config(scope);
-            ObjectNode changed = copyOf(old);
-            changed.setAll(changes);
-            return changed.equals(old)
+            ObjectNode changed = copyOf(old).<ObjectNode>setAll(changes).removeNulls();
+            return changed.equals(copyOf(old))
                     ? Store.Decision.unchanged(null)
                     : new Store.Decision<>(List.of(Change.config(scope, changed)), null);
         }));
+        return accepted;
+    }
+
+    /** @throws RegistryException if the value could not have its effect */
+    private static boolean isSetting(Subject scope, String name, JsonNode value) {
+        switch (name) {
+            case LEVEL_IN_REQUESTS -> {}
+            case Config.NORMALIZE, Config.VALIDATE_FIELDS ->
+                require(value.asText().matches("true|false"), name, value, "it is true or false");
+            case Config.GROUP -> require(value.isTextual(), name, value, "it is the name of a property");
+            case Config.ALIAS ->
+                require(
+                        value.isTextual()
+                                && (value.asText().isEmpty()
+                                        || !scope.isContext()
+                                                && !scope.resolve(value.asText())
+                                                        .isContext()),
+                        name,
+                        value,
+                        "only a subject can be an alias, and only of a subject");
+            case Config.DEFAULT_METADATA, Config.OVERRIDE_METADATA ->
+                Contracts.checked(value, MissingNode.getInstance());
+            case Config.DEFAULT_RULES, Config.OVERRIDE_RULES -> Contracts.checked(MissingNode.getInstance(), value);
+            default -> {
+                String fixed = FIXED.get(name);
+                require(fixed == null || fixed.equalsIgnoreCase(value.asText()), name, value, "it is not supported");
+                return fixed != null;
+            }
+        }
+        return true;
+    }
+
+    private static void require(boolean isValid, String name, JsonNode value, String rule) {
+        if (!isValid && !value.isNull()) {
+            throw new RegistryException(422, "The setting " + name + " cannot be " + value + ": " + rule);
+        }
     }
 
     /** Removes a configuration and returns it. */
@@ -93,8 +164,7 @@ public final class Settings {
             ObjectNode old = state.config(scope);
             if (old == null) {
                 if (scope.equals(Subject.GLOBAL)) {
-                    return Store.Decision.unchanged(
-                            JsonNodeFactory.instance.objectNode().put(LEVEL, defaultLevel.name()));
+                    return Store.Decision.unchanged(defaults.fields());
                 }
                 throw RegistryException.subjectNotFound(scope);
             }

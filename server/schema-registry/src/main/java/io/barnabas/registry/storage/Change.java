@@ -29,16 +29,16 @@ public record Change(byte[] key, byte[] value) {
         ObjectNode value = object().put("subject", version.subject().toString())
                 .put("version", version.version())
                 .put("id", version.id());
+        if (version.hasForeignGuid()) {
+            value.put("guid", version.guid().toString());
+        }
         if (!content.type().equals("AVRO")) {
             value.put("schemaType", content.type());
         }
         if (!content.references().isEmpty()) {
             value.set("references", references(content));
         }
-        if (content.contract() != null) {
-            value.setAll(content.contract());
-        }
-        value.put("schema", content.text()).put("deleted", version.isDeleted());
+        content.contract().addTo(value).put("schema", content.text()).put("deleted", version.isDeleted());
         if (version.otherFields() != null) {
             value.setAll(version.otherFields());
         }
@@ -82,6 +82,13 @@ public record Change(byte[] key, byte[] value) {
     public static Change mode(Subject scope, Mode mode) {
         return new Change(
                 key("MODE", scope, NO_VERSION), mode == null ? null : bytes(object().put("mode", mode.name())));
+    }
+
+    /** Announces a context. Confluent's registry lists it only then. */
+    public static Change context(String name) {
+        ObjectNode value = object().put("tenant", "default").put("context", name);
+        ObjectNode key = object().put("keytype", "CONTEXT").setAll(value);
+        return new Change(bytes(key.put("magic", 0)), bytes(value));
     }
 
     static byte[] schemaKey(Subject subject, int version) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
+import io.barnabas.registry.model.Guids;
 import io.barnabas.registry.model.Mode;
 import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
@@ -22,9 +24,8 @@ import java.util.Set;
 /** Applies the records of the topic to a state. Other registries may have written them. */
 final class RecordReader {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Set<String> KNOWN_FIELDS =
-            Set.of("subject", "version", "id", "schemaType", "references", "schema", "deleted", "metadata", "ruleSet");
-    private static final List<String> CONTRACT_FIELDS = List.of("metadata", "ruleSet");
+    private static final Set<String> KNOWN_FIELDS = Set.of(
+            "subject", "version", "id", "guid", "schemaType", "references", "schema", "deleted", "metadata", "ruleSet");
 
     private final RegistryState state = new RegistryState();
     /** Keys with another order of fields, which old versions of Karapace wrote, by the key that we write. */
@@ -63,6 +64,10 @@ final class RecordReader {
                 if (fields != null) {
                     state.removeDeleted(subject);
                 }
+            }
+            case "CONTEXT" -> {
+                state.setDeclared(parsedKey.path("context").asText(Subject.DEFAULT_CONTEXT), fields != null);
+                return;
             }
             default -> {
                 return;
@@ -117,11 +122,12 @@ final class RecordReader {
                 fields.path("schemaType").asText("AVRO"),
                 fields.path("schema").asText(),
                 references(fields.path("references")),
-                contract(fields));
+                Contract.read(fields));
         state.put(new SchemaVersion(
                 subject,
                 version,
                 fields.path("id").asInt(),
+                Guids.parse(fields.path("guid").asText()).orElse(null),
                 content,
                 fields.path("deleted").asBoolean(),
                 otherFields(fields)));
@@ -136,18 +142,6 @@ final class RecordReader {
                     reference.path("version").asInt()));
         }
         return List.copyOf(references);
-    }
-
-    /** The part of a request or a record that describes the data and its rules; null if it has none. */
-    static ObjectNode contract(ObjectNode fields) {
-        ObjectNode contract = null;
-        for (String name : CONTRACT_FIELDS) {
-            if (fields.hasNonNull(name)) {
-                contract = contract == null ? fields.objectNode() : contract;
-                contract.set(name, fields.get(name));
-            }
-        }
-        return contract;
     }
 
     private static ObjectNode otherFields(ObjectNode fields) {

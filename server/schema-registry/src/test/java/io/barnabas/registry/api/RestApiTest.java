@@ -8,6 +8,7 @@ import io.barnabas.http.Request;
 import io.barnabas.registry.access.Users;
 import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.config.RegistryConfig;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
@@ -69,7 +70,8 @@ class RestApiTest {
                 "schema.registry.url", url,
                 "schema.registry.ssl.truststore.location", keyStore(),
                 "schema.registry.ssl.truststore.password", STORE_PASSWORD));
-        return assertThrows(SchemaRegistryException.class, () -> client.byId(1)).errorCode();
+        return assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1)))
+                .errorCode();
     }
 
     @Test

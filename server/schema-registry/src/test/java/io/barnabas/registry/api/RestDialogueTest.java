@@ -1,108 +1,12 @@
 package io.barnabas.registry.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.http.HostNames;
-import io.barnabas.http.Request;
-import io.barnabas.http.Response;
-import io.barnabas.registry.access.WebPages;
-import io.barnabas.registry.election.Identity;
-import io.barnabas.registry.election.Leader;
-import io.barnabas.registry.model.Content;
-import io.barnabas.registry.model.SchemaVersion;
-import io.barnabas.registry.model.Subject;
-import io.barnabas.registry.service.Settings;
-import io.barnabas.registry.storage.Change;
-import io.barnabas.registry.storage.MemoryTopic;
-import io.barnabas.registry.storage.Store;
-import io.barnabas.schema.CompatibilityLevel;
-import io.netty.handler.codec.http.QueryStringDecoder;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Dialogues with the answers that Confluent's registry 7.7 gives, and with cases of our own. */
-class RestDialogueTest {
-    private static final String RECORD = "{\\\"type\\\":\\\"record\\\",\\\"name\\\":\\\"User\\\",\\\"fields\\\":[%s]}";
-    private static final String LONG = "{\\\"name\\\":\\\"id\\\",\\\"type\\\":\\\"long\\\"}";
-    private static final String TEXT = "{\\\"name\\\":\\\"id\\\",\\\"type\\\":\\\"string\\\"}";
-    private static final String OPTIONAL =
-            LONG + ",{\\\"name\\\":\\\"mail\\\",\\\"type\\\":[\\\"null\\\",\\\"string\\\"],\\\"default\\\":null}";
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    private final Store store = MemoryTopic.newStore();
-    private final RegistrySite site = newSite(store);
-
-    private static RegistrySite newSite(Store store) {
-        Router router = new Router();
-        Leader self = new Leader(new Identity("http", "a", 1, true), true);
-        RestApi.addRoutes(
-                router,
-                store,
-                new LeaderGate(timeoutMs -> Optional.of(self), store, null),
-                new Settings(store, CompatibilityLevel.BACKWARD, true),
-                CompatibilityLevel.BACKWARD);
-        router.complete();
-        return new RegistrySite(router, new WebPages("", "", new HostNames(List.of())), null);
-    }
-
-    @AfterEach
-    void close() {
-        site.close();
-    }
-
-    /**
-     * Sends each request and compares the answer. USER1 stands for a schema, USER2 for a compatible one, and OTHER for one that is
-     * not compatible.
-     */
-    private void play(String dialogue) throws Exception {
-        String[] lines = dialogue.replace("USER1", "\"schema\":\"" + RECORD.formatted(LONG) + "\"")
-                .replace("USER2", "\"schema\":\"" + RECORD.formatted(OPTIONAL) + "\"")
-                .replace("OTHER", "\"schema\":\"" + RECORD.formatted(TEXT) + "\"")
-                .split("\n");
-        for (int i = 0; i < lines.length; i += 2) {
-            String[] request = lines[i].split(" ", 3);
-            String[] expected = lines[i + 1].trim().split(" ", 2);
-            Response response = send(request[0], request[1], request.length > 2 ? request[2] : "");
-            String answer = text(response);
-            assertEquals(expected[0], Integer.toString(response.status()), lines[i] + " -> " + answer);
-            assertEquals(JSON.readTree(expected[1]), JSON.readTree(answer), lines[i]);
-        }
-    }
-
-    private Response send(String method, String uri, String content) throws Exception {
-        CompletableFuture<Response> response = new CompletableFuture<>();
-        QueryStringDecoder decoder = new QueryStringDecoder(uri);
-        site.handle(
-                new Request(
-                        method,
-                        uri,
-                        decoder.path(),
-                        decoder.parameters(),
-                        name -> null,
-                        InetAddress.getLoopbackAddress(),
-                        0,
-                        null,
-                        content.getBytes(UTF_8)),
-                response::complete);
-        return response.get();
-    }
-
-    private static String text(Response response) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        while (response.body().writePart(out)) {
-            // The next part follows.
-        }
-        return out.toString(UTF_8);
-    }
-
+class RestDialogueTest extends Dialogues {
     @Test
     void shouldRegisterAndReadSchemas() throws Exception {
         play(
@@ -174,6 +78,8 @@ class RestDialogueTest {
                   200 [1,2]
                 GET /subjects/d/versions?deletedOnly=true
                   200 [1]
+                GET /subjects?deletedOnly=true
+                  200 []
                 GET /schemas/ids/1
                   200 {USER1}
                 GET /schemas/ids/1/versions
@@ -188,6 +94,8 @@ class RestDialogueTest {
                   200 [2]
                 DELETE /subjects/d
                   404 {"error_code":40404,"message":"Subject 'd' was soft deleted.Set permanent=true to delete permanently"}
+                GET /subjects?deletedOnly=true
+                  200 ["d"]
                 GET /subjects/d/versions
                   404 {"error_code":40401,"message":"Subject 'd' not found."}
                 POST /subjects/d/versions {USER1}
@@ -233,6 +141,26 @@ class RestDialogueTest {
                 409,
                 send("POST", "/subjects/c/versions", "{\"schema\":\"\\\"int\\\"\"}")
                         .status());
+    }
+
+    @Test
+    void shouldCompareWithAllVersionsOnlyIfTransitive() throws Exception {
+        stored("t", 1, 1, "AVRO", "\"string\"");
+        stored("t", 2, 2, "AVRO", "\"int\"");
+        for (String level : List.of("BACKWARD", "FORWARD", "FULL")) {
+            play(
+                    """
+                    PUT /config {"compatibility":"LEVEL"}
+                      200 ...{}
+                    POST /compatibility/subjects/t/versions {"schema":"[\\"int\\"]"}
+                      200 {"is_compatible":true}
+                    PUT /config {"compatibility":"LEVEL_TRANSITIVE"}
+                      200 ...{}
+                    POST /compatibility/subjects/t/versions {"schema":"[\\"int\\"]"}
+                      200 {"is_compatible":false}
+                    """
+                            .replace("LEVEL", level));
+        }
     }
 
     @Test
@@ -321,6 +249,8 @@ class RestDialogueTest {
                   200 [".",".x"]
                 GET /subjects
                   200 ["a",":.x:a",":.x:b"]
+                GET /contexts/:.:/subjects
+                  200 ["a"]
                 GET /contexts/.x/subjects
                   200 [":.x:a",":.x:b"]
                 GET /subjects?subjectPrefix=a
@@ -338,6 +268,7 @@ class RestDialogueTest {
                 GET /config/:.x:a?defaultToGlobal=true
                   200 {"compatibilityLevel":"NONE"}
                 """);
+        assertEquals(true, store.read(state -> state.isDeclared(".x")));
     }
 
     @Test
@@ -370,6 +301,10 @@ class RestDialogueTest {
     void shouldAnswerInvalidRequestsInJson() throws Exception {
         play(
                 """
+                POST / {}
+                  200 {}
+                POST /subjects/a/versions {"schema":"\\"Missing\\""}
+                  422 ...{"error_code":42201}
                 GET /nothing
                   404 {"error_code":404,"message":"HTTP 404 Not Found"}
                 PATCH /subjects
@@ -458,9 +393,7 @@ class RestDialogueTest {
 
     @Test
     void shouldFindSchemasThatAnotherRegistryHasFormatted() throws Exception {
-        Content content = new Content("PROTOBUF", "message M {\n}\n", List.of(), null);
-        SchemaVersion version = new SchemaVersion(Subject.parse("p"), 1, 7, content, false, null);
-        store.write(() -> new Store.Decision<>(List.of(Change.put(version)), null));
+        stored("p", 1, 7, "PROTOBUF", "message M {\n}\n");
 
         play(
                 """

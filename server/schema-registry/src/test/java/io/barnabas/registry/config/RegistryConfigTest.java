@@ -106,6 +106,8 @@ class RegistryConfigTest {
                 "ssl.engine.factory.class",
                 "kafkastore.security.protocoll",
                 "csrf.prevention.enable",
+                "metadata.encoder.secret",
+                "schema.providers.avro.validate.defaults",
                 "dos.filter.enabled")) {
             ConfigException failure = assertThrows(ConfigException.class, () -> config(name, "true"), name);
             assertTrue(failure.getMessage().contains(name), failure.getMessage());

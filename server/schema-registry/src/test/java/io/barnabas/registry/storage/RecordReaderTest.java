@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.Mode;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
@@ -34,16 +35,16 @@ class RecordReaderTest {
 
     @Test
     void shouldWriteSchemasAsConfluentDoes() {
-        Content avro = new Content("AVRO", "\"string\"", List.of(), null);
-        Change change = Change.put(new SchemaVersion(SUBJECT, 1, 7, avro, false, null));
+        Content avro = new Content("AVRO", "\"string\"", List.of(), Contract.NONE);
+        Change change = Change.put(new SchemaVersion(SUBJECT, 1, 7, null, avro));
         assertEquals(KEY, text(change.key()));
         assertEquals(VALUE, text(change.value()));
 
-        Content json = new Content("JSON", "{}", List.of(new SchemaReference("a.json", "a", 2)), null);
+        Content json = new Content("JSON", "{}", List.of(new SchemaReference("a.json", "a", 2)), Contract.NONE);
         assertEquals(
                 "{\"subject\":\":.x:b\",\"version\":3,\"id\":8,\"schemaType\":\"JSON\",\"references\":[{\"name\":\"a.json\","
                         + "\"subject\":\"a\",\"version\":2}],\"schema\":\"{}\",\"deleted\":true}",
-                text(Change.put(new SchemaVersion(Subject.parse(":.x:b"), 3, 8, json, true, null))
+                text(Change.put(new SchemaVersion(Subject.parse(":.x:b"), 3, 8, null, json, true, null))
                         .value()));
     }
 
@@ -59,6 +60,19 @@ class RecordReaderTest {
         Change deletion = Change.markDeleted(SUBJECT, 2);
         assertEquals("{\"keytype\":\"DELETE_SUBJECT\",\"subject\":\"orders-value\",\"magic\":0}", text(deletion.key()));
         assertEquals("{\"subject\":\"orders-value\",\"version\":2}", text(deletion.value()));
+    }
+
+    @Test
+    void shouldKnowAContextByItsOwnRecord() {
+        Change context = Change.context(".team");
+        assertEquals(
+                "{\"keytype\":\"CONTEXT\",\"tenant\":\"default\",\"context\":\".team\",\"magic\":0}",
+                text(context.key()));
+
+        reader.apply(context.key(), context.value());
+        assertEquals(List.of(".", ".team"), reader.state().contexts());
+        reader.apply(context.key(), null);
+        assertEquals(List.of("."), reader.state().contexts());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.barnabas.registry.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
 import java.util.List;
@@ -16,7 +17,7 @@ class StoreTest {
 
     private SchemaVersion next(String text) {
         int id = store.read(state -> state.maxId(SUBJECT)) + 1;
-        return new SchemaVersion(SUBJECT, id, id, new Content("AVRO", text, List.of(), null), false, null);
+        return new SchemaVersion(SUBJECT, id, id, null, new Content("AVRO", text, List.of(), Contract.NONE));
     }
 
     private SchemaVersion register(String text) {

@@ -144,6 +144,11 @@ public final class TlsContext {
         return context.getSocketFactory();
     }
 
+    /** The same for the JDK's newer HTTP client. */
+    public SSLContext sslContext() {
+        return context;
+    }
+
     private SSLParameters ofClient(SSLParameters parameters) {
         parameters.setEndpointIdentificationAlgorithm(config.verifiesHostName() ? "HTTPS" : null);
         return versionsAndSuites(parameters);

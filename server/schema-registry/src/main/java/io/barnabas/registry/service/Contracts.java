@@ -1,0 +1,74 @@
+package io.barnabas.registry.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.registry.model.Contract;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Checks metadata and rules in requests. Clients cannot read a version whose contract has another shape. */
+public final class Contracts {
+    private static final Set<String> KINDS = Set.of("TRANSFORM", "CONDITION");
+    private static final Set<String> MODES = Set.of("UPGRADE", "DOWNGRADE", "UPDOWN", "WRITE", "READ", "WRITEREAD");
+
+    private Contracts() {}
+
+    /** @throws RegistryException if a part has the wrong shape */
+    public static Contract checked(JsonNode metadata, JsonNode ruleSet) {
+        if (!isMap(metadata, any -> true)
+                || !isMap(metadata.path("tags"), Contracts::isList)
+                || !isMap(metadata.path("properties"), JsonNode::isValueNode)
+                || !isList(metadata.path("sensitive"))) {
+            throw new RegistryException(
+                    422, "Metadata has a list of tags for each path, a text for each property, and a list sensitive");
+        }
+        if (!isMap(ruleSet, any -> true)) {
+            throw invalidRules("it must be an object");
+        }
+        ruleSet.forEachEntry((name, rules) -> {
+            if (name.endsWith("Rules") && !isAbsent(rules)) {
+                checkRules(name, rules);
+            }
+        });
+        return Contract.of(metadata, ruleSet);
+    }
+
+    private static void checkRules(String list, JsonNode rules) {
+        if (!rules.isArray()) {
+            throw invalidRules(list + " must be a list");
+        }
+        Set<String> names = new HashSet<>();
+        for (JsonNode rule : rules) {
+            if (!rule.path("name").isTextual() || !names.add(rule.get("name").asText())) {
+                throw invalidRules("each rule needs a name of its own");
+            }
+            if (!rule.path("type").isTextual()
+                    || !isOneOf(rule.path("kind"), KINDS)
+                    || !isOneOf(rule.path("mode"), MODES)
+                    || !isList(rule.path("tags"))
+                    || !isMap(rule.path("params"), JsonNode::isValueNode)) {
+                throw invalidRules("the rule " + rule.get("name") + " has a wrong type, kind, mode, tags or params");
+            }
+        }
+    }
+
+    private static boolean isAbsent(JsonNode node) {
+        return node.isMissingNode() || node.isNull();
+    }
+
+    private static boolean isOneOf(JsonNode node, Set<String> values) {
+        return isAbsent(node) || values.contains(node.asText());
+    }
+
+    private static boolean isList(JsonNode node) {
+        return isAbsent(node) || node.isArray() && node.valueStream().allMatch(JsonNode::isTextual);
+    }
+
+    private static boolean isMap(JsonNode node, Predicate<JsonNode> isValue) {
+        return isAbsent(node) || node.isObject() && node.valueStream().allMatch(isValue);
+    }
+
+    private static RegistryException invalidRules(String reason) {
+        return new RegistryException(42210, "Invalid rule set: " + reason);
+    }
+}

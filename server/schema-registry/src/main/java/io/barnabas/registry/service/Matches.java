@@ -1,0 +1,139 @@
+package io.barnabas.registry.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.Contract;
+import io.barnabas.registry.model.SchemaVersion;
+import io.barnabas.registry.model.Subject;
+import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaReference;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.avro.AvroSchema;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+/** Finds the version that means the same as a schema, however the client and the registry that stored it have spelled it. */
+final class Matches {
+    private static final Fingerprint UNREADABLE = new Fingerprint(null, null, null, false);
+
+    private final SchemaTexts texts;
+    /** Each stored version is parsed once. An entry goes when the registry's state forgets its version. */
+    private final Map<SchemaVersion, Fingerprint> fingerprints = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /**
+     * Hashes of the forms of a text.
+     *
+     * @param resolved with its references written out; null unless it is Avro
+     * @param mayBeReordered whether its registry may have sorted the keys without being asked, as Karapace does
+     */
+    private record Fingerprint(
+            ByteBuffer canonical, ByteBuffer normalized, ByteBuffer resolved, boolean mayBeReordered) {}
+
+    Matches(SchemaTexts texts) {
+        this.texts = texts;
+    }
+
+    /**
+     * The version that a registration need not create again.
+     *
+     * @param versions the newest first
+     */
+    Optional<SchemaVersion> registered(Draft draft, List<SchemaVersion> versions) {
+        Content sent = draft.content().withContract(draft.sent());
+        // Most requests repeat a stored text, and need no parsing.
+        return withContract(versions, draft.sent())
+                .filter(version -> version.content().withContract(draft.sent()).equals(sent))
+                .findFirst()
+                .or(() -> byContract(draft, withSameSchema(draft, versions, false)));
+    }
+
+    /** The answer to a lookup. It creates nothing, so it also takes a version that has only the schema in common. */
+    Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
+        return registered(draft, versions).or(() -> {
+            List<SchemaVersion> same = withSameSchema(draft, versions, true);
+            return byContract(draft, same)
+                    .or(() -> draft.sent().equals(Contract.NONE) ? same.stream().findFirst() : Optional.empty());
+        });
+    }
+
+    private static Optional<SchemaVersion> byContract(Draft draft, List<SchemaVersion> versions) {
+        return withContract(versions, draft.sent())
+                .findFirst()
+                .or(() -> withContract(versions, draft.content().contract()).findFirst());
+    }
+
+    private static Stream<SchemaVersion> withContract(List<SchemaVersion> versions, Contract contract) {
+        Contract wanted = unnumbered(contract);
+        return versions.stream()
+                .filter(version -> unnumbered(version.content().contract()).equals(wanted));
+    }
+
+    private static Contract unnumbered(Contract contract) {
+        return contract.withProperty(Contract.VERSION, null).withoutEmptyParts();
+    }
+
+    private List<SchemaVersion> withSameSchema(Draft draft, List<SchemaVersion> versions, boolean isLookup) {
+        Content content = draft.content();
+        Fingerprint wanted = fingerprint(draft.subject(), content);
+        return versions.stream()
+                .filter(version -> version.content().type().equals(content.type()))
+                .filter(version -> {
+                    Fingerprint stored = fingerprint(version);
+                    List<SchemaReference> references = version.content().references();
+                    boolean isSame = draft.normalize() || isLookup && stored.mayBeReordered()
+                            ? wanted.normalized().equals(stored.normalized())
+                                    && Set.copyOf(content.references()).equals(Set.copyOf(references))
+                            : wanted.canonical().equals(stored.canonical())
+                                    && content.references().equals(references);
+                    return isSame
+                            || content.references().isEmpty()
+                                    && wanted.canonical().equals(stored.resolved());
+                })
+                .toList();
+    }
+
+    private Fingerprint fingerprint(SchemaVersion version) {
+        Fingerprint known = fingerprints.get(version);
+        if (known == null) {
+            try {
+                known = fingerprint(version.subject(), version.content());
+            } catch (RegistryException e) {
+                // It exceeds a limit, or a schema that it uses is gone. Its exact text is still found.
+                known = UNREADABLE;
+            }
+            fingerprints.put(version, known);
+        }
+        return known;
+    }
+
+    private Fingerprint fingerprint(Subject subject, Content content) {
+        ParsedSchema schema = texts.parse(subject, content);
+        ByteBuffer canonical = hash(schema.canonicalText());
+        ByteBuffer normalized = hash(schema.normalizedText());
+        return schema instanceof AvroSchema avro
+                ? new Fingerprint(
+                        canonical,
+                        normalized,
+                        hash(avro.resolvedText()),
+                        !content.text().equals(avro.canonicalText()))
+                : new Fingerprint(
+                        canonical, normalized, null, schema.type() == SchemaType.JSON && canonical.equals(normalized));
+    }
+
+    private static ByteBuffer hash(String text) {
+        try {
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+}

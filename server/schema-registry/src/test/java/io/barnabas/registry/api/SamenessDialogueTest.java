@@ -1,0 +1,150 @@
+package io.barnabas.registry.api;
+
+import io.barnabas.registry.storage.Change;
+import io.barnabas.registry.storage.Store;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** When two schemas are the same, and how ids and GUIDs name them. */
+class SamenessDialogueTest extends Dialogues {
+    @Test
+    void shouldIgnoreTheOrderOfKeysOnlyWithNormalization() throws Exception {
+        play(
+                """
+                POST /subjects/j/versions {"schemaType":"JSON","schema":"{`type`:`string`,`title`:`t`}"}
+                  200 {"id":1}
+                POST /subjects/j {"schemaType":"JSON","schema":"{`title`:`t`,`type`:`string`}"}
+                  404 ...{"error_code":40403}
+                POST /subjects/j?normalize=true {"schemaType":"JSON","schema":"{`title`:`t`,`type`:`string`}"}
+                  200 ...{"id":1}
+                PUT /config {"normalize":true}
+                  200 {"normalize":true}
+                POST /subjects/j/versions {"schemaType":"JSON","schema":"{`title`:`t`,`type`:`string`}"}
+                  200 {"id":1}
+                POST /subjects/a/versions {"schema":"{`type`:`int`,`y`:1,`x`:2}"}
+                  200 {"id":2}
+                POST /subjects/b/versions {"schema":"{`type`:`int`,`x`:2,`y`:1}"}
+                  200 {"id":2}
+                PUT /config/a {"normalize":false}
+                  200 {"normalize":false}
+                POST /subjects/a/versions {"schema":"{`type`:`int`,`y`:1,`x`:2}"}
+                  200 {"id":3}
+                """);
+    }
+
+    @Test
+    void shouldFindSchemasWhoseKeysKarapaceHasSorted() throws Exception {
+        stored("j", 1, 1, "JSON", "{\"title\":\"t\",\"type\":\"string\"}");
+        stored("a", 1, 2, "AVRO", "{\"a\":1,\"b\":2,\"type\":\"int\"}");
+
+        play(
+                """
+                POST /subjects/j {"schemaType":"JSON","schema":"{`type`:`string`,`title`:`t`}"}
+                  200 ...{"id":1}
+                POST /subjects/a {"schema":"{`type`:`int`,`b`:2,`a`:1}"}
+                  200 ...{"id":2}
+                """);
+    }
+
+    @Test
+    void shouldFindAvroWithItsReferencesWrittenOut() throws Exception {
+        play(
+                """
+                POST /subjects/part/versions {"schema":"PART"}
+                  200 {"id":1}
+                POST /subjects/all/versions {"schema":"[`P`]","references":[{"name":"P","subject":"part","version":1}]}
+                  200 {"id":2}
+                POST /subjects/all/versions {"schema":"[PART]"}
+                  200 {"id":2}
+                GET /schemas/ids/2?format=resolved
+                  200 ...{"schema":"[PART]"}
+                """
+                        .replace("PART", "{`type`:`fixed`,`name`:`P`,`size`:1}"));
+    }
+
+    @Test
+    void shouldContinueASubjectWhoseSchemaWouldBeRefusedToday() throws Exception {
+        stored("s", 1, 1, "AVRO", "{\"type\":\"enum\",\"name\":\"a-b.E\",\"symbols\":[\"x-y\"]}");
+
+        play(
+                """
+                POST /subjects/s/versions {"schema":"{`type`:`enum`,`name`:`E`,`namespace`:`a-b`,`symbols`:[`x-y`]}"}
+                  200 {"id":1}
+                POST /subjects/new/versions {"schema":"{`type`:`enum`,`name`:`a-b.E`,`symbols`:[`x-y`]}"}
+                  422 ...{"error_code":42201}
+                POST /subjects/s/versions {"schema":"{`type`:`enum`,`name`:`a-b.E`,`symbols`:[`x`],`default`:`x`}"}
+                  200 {"id":2}
+                """);
+    }
+
+    /** The GUIDs are the output of md5sum for the texts. */
+    @Test
+    void shouldDeriveGuidsFromTheContent() throws Exception {
+        play(
+                """
+                POST /subjects/a/versions {"schema":"`int`"}
+                  200 {"id":1,"guid":"GUID1"}
+                POST /subjects/:.x:b/versions {"schema":"`int`","metadata":{"properties":{"k":"v"}}}
+                  200 ...{"id":1,"guid":"GUID2"}
+                POST /subjects/:.x:c/versions {"schema":"{`type`:`int`}"}
+                  200 {"id":2,"guid":"GUID1"}
+                GET /subjects/a/versions/1
+                  200 {"subject":"a","version":1,"id":1,"guid":"GUID1","schema":"`int`"}
+                GET /schemas/guids/GUID1
+                  200 {"guid":"GUID1","schema":"`int`"}
+                GET /schemas/guids/GUID1/ids
+                  200 [{"context":".","id":1},{"context":".x","id":2}]
+                DELETE /subjects/:.x:b
+                  200 [1]
+                GET /schemas/guids/GUID2
+                  200 ...{"metadata":{"properties":{"k":"v"}}}
+                DELETE /subjects/:.x:b?permanent=true
+                  200 [1]
+                GET /schemas/guids/GUID2
+                  404 ...{"error_code":40403}
+                GET /schemas/guids/nonsense
+                  404 ...{"error_code":40403}
+                """
+                        .replace("GUID1", "ef524ea1-b91e-7317-3d93-8ade36c1db32")
+                        .replace("GUID2", "3cd41111-b212-c005-1ed0-411c7d79d606"));
+    }
+
+    @Test
+    void shouldKeepAStoredGuidInEverySubjectAndAfterADeletion() throws Exception {
+        String guid = "00000000-0000-0000-0000-00000000000a";
+        Change record = new Change(
+                "{\"keytype\":\"SCHEMA\",\"subject\":\"a\",\"version\":1,\"magic\":1}".getBytes(StandardCharsets.UTF_8),
+                ("{\"id\":5,\"guid\":\"" + guid + "\",\"schema\":\"\\\"int\\\"\"}").getBytes(StandardCharsets.UTF_8));
+        store.write(() -> new Store.Decision<>(List.of(record), null));
+
+        play(
+                """
+                DELETE /subjects/a/versions/1
+                  200 1
+                POST /subjects/b/versions {"schema":"`int`"}
+                  200 {"id":5,"guid":"GUID"}
+                DELETE /subjects/a/versions/1?permanent=true
+                  200 1
+                GET /schemas/guids/GUID/ids
+                  200 [{"context":".","id":5}]
+                """
+                        .replace("GUID", guid));
+    }
+
+    @Test
+    void shouldNameTheContextOfReferencesWhereTheClientCannotKnowIt() throws Exception {
+        play(
+                """
+                POST /subjects/:.x:p/versions {"schema":"{`type`:`fixed`,`name`:`P`,`size`:1}"}
+                  200 {"id":1}
+                POST /subjects/:.x:s/versions {"schema":"[`P`]","references":[{"name":"P","subject":"p","version":1}]}
+                  200 {"id":2,"guid":"GUID"}
+                GET /schemas/guids/GUID
+                  200 ...{"references":[{"name":"P","subject":":.x:p","version":1}]}
+                GET /subjects/:.x:s/versions/1?referenceFormat=qualified
+                  200 ...{"references":[{"name":"P","subject":":.x:p","version":1}]}
+                """
+                        .replace("GUID", "59c210b0-02a3-393e-38ce-b2c11b4fe238"));
+    }
+}
