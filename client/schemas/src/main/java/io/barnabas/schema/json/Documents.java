@@ -1,166 +1,137 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.schema.InvalidSchemaException;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.net.URI;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** A schema and the documents that it refers to. Checks their keywords, and finds the targets of references. */
+/** A schema and the documents that it refers to. Finds the targets of references among them, and loads nothing. */
 final class Documents {
     /** The address of a schema without an id, so that relative references work. */
-    private static final URI UNNAMED = URI.create("schema:/");
+    private static final String UNNAMED = "schema:/";
+    /** The time to resolve an address can grow with the square of its length. */
+    private static final int MAX_ADDRESS_CHARS = 2000;
 
-    private final Draft draft;
-    /** Documents and embedded schemas with an id, and the targets of anchors, by their address. */
-    private final Map<String, JsonNode> byAddress = new HashMap<>();
-    /** The address to which references in a schema are relative. */
-    private final Map<JsonNode, URI> bases = new IdentityHashMap<>();
+    /** A document, or a schema with an id inside one. References in it are relative to its address. */
+    private record Resource(
+            String address, JsonNode schema, JsonNode document, Draft draft, Map<String, JsonNode> anchors) {}
 
-    private final Deque<JsonNode> references = new ArrayDeque<>();
+    private final Map<String, Resource> byAddress = new HashMap<>();
+    private final Map<JsonNode, Resource> owners = new IdentityHashMap<>();
+    private final Map<JsonNode, JsonNode> targets = new IdentityHashMap<>();
+    private final Budget budget;
 
     /** @param referenced other documents by the name under which the schema refers to them */
-    Documents(JsonNode root, Map<String, JsonNode> referenced) throws InvalidSchemaException {
-        draft = Draft.of(root);
-        URI base = address(root, UNNAMED, "");
-        byAddress.put(withoutFragment(base), root);
-        for (Map.Entry<String, JsonNode> document : referenced.entrySet()) {
-            URI address = resolve(base, document.getKey(), "");
-            byAddress.put(withoutFragment(address), document.getValue());
-            check(document.getValue(), address, document.getKey() + "#");
-        }
-        check(root, base, "#");
-        while (!references.isEmpty()) {
-            JsonNode reference = references.pop();
-            JsonNode target = target(reference);
-            if (target == null) {
-                throw invalid("the reference " + reference.get("$ref")
-                        + " is unknown. If it is another schema, register that, and add it to the references"
-                        + " of this one");
-            }
-            if (!bases.containsKey(target)) {
-                // A place that has schemas only by convention, such as #/components.
-                check(target, bases.get(reference), reference.get("$ref").textValue());
-            }
-        }
+    Documents(JsonNode root, Map<String, JsonNode> referenced, Budget budget) {
+        this.budget = budget;
+        // Confluent's registry also assumes draft 7.
+        Resource main = add(root, UNNAMED, Draft.of(root, Draft.DRAFT_7));
+        referenced.forEach((name, document) -> {
+            String address = resolve(main.address, beforeFragment(name));
+            Resource resource = add(document, address, Draft.of(document, main.draft));
+            byAddress.put(address, resource);
+            byAddress.put(beforeFragment(name), resource);
+        });
     }
 
-    boolean ignoresSiblingsOfReferences() {
-        return draft.ignoresSiblingsOfReferences();
+    Budget budget() {
+        return budget;
     }
 
-    /** The schema to which {@code $ref} refers, or null. */
+    /** @param schema an object in one of the documents */
+    Draft draft(JsonNode schema) {
+        return owners.get(schema).draft;
+    }
+
+    /** The schema to which the {@code $ref} of a schema refers, or a missing node. */
     JsonNode target(JsonNode schema) {
-        URI address =
-                bases.getOrDefault(schema, UNNAMED).resolve(schema.get("$ref").textValue());
-        String fragment = address.getFragment();
-        JsonNode document = byAddress.get(withoutFragment(address));
-        if (fragment == null || fragment.isEmpty() || document == null) {
-            return document;
-        }
-        if (!fragment.startsWith("/")) {
-            return byAddress.get(withoutFragment(address) + "#" + fragment);
-        }
-        JsonNode target = document.at(fragment);
-        return target.isMissingNode() ? null : target;
+        return targets.computeIfAbsent(
+                schema, key -> find(owners.get(key), key.path("$ref").asText()));
     }
 
-    private void check(JsonNode schema, URI parentBase, String path) throws InvalidSchemaException {
-        if (!Keyword.SCHEMA.isValid(schema)) {
-            throw invalid(path + " must be " + Keyword.SCHEMA.description());
-        }
-        URI base = address(schema, parentBase, path);
-        bases.put(schema, base);
-        if (!base.equals(parentBase)) {
-            byAddress.putIfAbsent(withoutFragment(base), schema);
-        }
-        for (Map.Entry<String, JsonNode> field : schema.properties()) {
-            check(field.getKey(), field.getValue(), base, path + "/" + field.getKey());
-        }
-        for (String anchor : new String[] {"$anchor", "$dynamicAnchor"}) {
-            if (schema.has(anchor)) {
-                byAddress.put(withoutFragment(base) + "#" + schema.get(anchor).textValue(), schema);
+    private Resource add(JsonNode document, String address, Draft draft) {
+        Resource resource = new Resource(address, document, document, draft, new HashMap<>());
+        index(document, resource);
+        return owners.getOrDefault(document, resource);
+    }
+
+    /** Visits all objects, because references also lead to places that have schemas only by convention. */
+    private void index(JsonNode node, Resource parent) {
+        Resource owner = parent;
+        if (node.isObject()) {
+            String id = node.path(parent.draft.has("$id") ? "$id" : "id").asText();
+            if (!beforeFragment(id).isEmpty()) {
+                String address = resolve(parent.address, beforeFragment(id));
+                owner = new Resource(address, node, parent.document, parent.draft, new HashMap<>());
+                byAddress.putIfAbsent(address, owner);
             }
-        }
-        if (schema.has("$ref")) {
-            resolve(base, schema.get("$ref").textValue(), path);
-            references.add(schema);
-        }
-    }
-
-    private void check(String name, JsonNode value, URI base, String path) throws InvalidSchemaException {
-        Keyword keyword = Keyword.of(name);
-        if (keyword == null) {
-            return;
-        }
-        if (!keyword.isValid(value)) {
-            throw invalid(path + " must be " + keyword.description());
-        }
-        switch (keyword) {
-            case SCHEMA -> check(value, base, path);
-            case SCHEMAS, NAMED_SCHEMAS -> checkAll(value, base, path);
-            case SCHEMA_OR_SCHEMAS -> {
-                if (value.isArray()) {
-                    checkAll(value, base, path);
-                } else {
-                    check(value, base, path);
+            for (String anchor : List.of(
+                    fragment(id),
+                    node.path("$anchor").asText(),
+                    node.path("$dynamicAnchor").asText())) {
+                if (!anchor.isEmpty()) {
+                    owner.anchors.putIfAbsent(anchor, node);
                 }
             }
-            case NAMED_DEPENDENCIES -> {
-                for (JsonNode dependency : value) {
-                    if (!Keyword.NAMES.isValid(dependency)) {
-                        check(dependency, base, path);
-                    }
+            owners.put(node, owner);
+        }
+        for (JsonNode child : node) {
+            index(child, owner);
+        }
+    }
+
+    private JsonNode find(Resource owner, String reference) {
+        String name = beforeFragment(reference);
+        Resource resource =
+                name.isEmpty() ? owner : byAddress.getOrDefault(resolve(owner.address, name), byAddress.get(name));
+        if (resource == null) {
+            return MissingNode.getInstance();
+        }
+        String fragment = fragment(reference);
+        // Generators write names with and without escapes, and give ids to inner schemas that point to outer ones.
+        for (JsonNode start : List.of(resource.schema, resource.document)) {
+            for (String pointer : List.of(decode(fragment), fragment, fragment.replaceFirst("/$", ""))) {
+                JsonNode target =
+                        pointer.isEmpty() || pointer.startsWith("/") ? start.at(pointer) : MissingNode.getInstance();
+                if (!target.isMissingNode()) {
+                    return target;
                 }
             }
-            default -> {}
         }
+        return resource.anchors.getOrDefault(fragment, MissingNode.getInstance());
     }
 
-    private void checkAll(JsonNode schemas, URI base, String path) throws InvalidSchemaException {
-        if (schemas.isArray()) {
-            for (int i = 0; i < schemas.size(); i++) {
-                check(schemas.get(i), base, path + "/" + i);
-            }
-        } else {
-            for (Map.Entry<String, JsonNode> field : schemas.properties()) {
-                check(field.getValue(), base, path + "/" + field.getKey());
-            }
+    /** A name that is not a valid URI stands for itself. */
+    private String resolve(String base, String name) {
+        if (base.length() + name.length() > MAX_ADDRESS_CHARS) {
+            return name;
         }
-    }
-
-    private URI address(JsonNode schema, URI base, String path) throws InvalidSchemaException {
-        JsonNode id = schema.get(draft == Draft.DRAFT_4 ? "id" : "$id");
-        if (id == null || !id.isTextual() || draft.ignoresSiblingsOfReferences() && schema.has("$ref")) {
-            return base;
-        }
-        URI address = resolve(base, id.textValue(), path);
-        if (address.getFragment() != null && !address.getFragment().isEmpty()) {
-            // An anchor of the older drafts.
-            byAddress.put(withoutFragment(address) + "#" + address.getFragment(), schema);
-            return base;
-        }
-        return address;
-    }
-
-    private static URI resolve(URI base, String reference, String path) throws InvalidSchemaException {
+        budget.spend(base.length() + name.length());
         try {
-            return base.resolve(reference);
+            return URI.create(base).resolve(name).toString();
         } catch (IllegalArgumentException e) {
-            throw invalid(path + " has an invalid address: " + reference);
+            return name;
         }
     }
 
-    private static String withoutFragment(URI address) {
-        String text = address.toString();
-        int fragment = text.indexOf('#');
-        return fragment < 0 ? text : text.substring(0, fragment);
+    private static String decode(String fragment) {
+        try {
+            return URLDecoder.decode(fragment, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            return fragment;
+        }
     }
 
-    private static InvalidSchemaException invalid(String reason) {
-        return new InvalidSchemaException("Invalid JSON schema: " + reason);
+    private static String beforeFragment(String address) {
+        return address.contains("#") ? address.substring(0, address.indexOf('#')) : address;
+    }
+
+    private static String fragment(String address) {
+        return address.contains("#") ? address.substring(address.indexOf('#') + 1) : "";
     }
 }

@@ -1,257 +1,196 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import io.barnabas.schema.json.Part.Kind;
+import java.math.BigDecimal;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 
 /**
- * Decides whether every value that is valid for the writer is valid for the reader. An undecidable case counts as incompatible.
- *
- * <p>There is one exception, which Confluent's registry makes as well: a new required property may have a default instead.
+ * Decides whether a reader is compatible with a writer, by the "JSON Schema compatibility rules" in Confluent's documentation.
+ * They compare the structure keyword by keyword. So they refuse some harmless changes, and miss some harmful ones.
  */
 final class JsonCompatibility {
-    private static final int MAX_REASONS = 20;
-    private static final int MAX_STEPS = 100_000;
-    private static final int MAX_DEPTH = 200;
-    /** Keywords whose effect is only known if they did not change, with the keywords that belong to them. */
-    private static final Map<String, List<String>> FIXED = Map.ofEntries(
-            Map.entry("$dynamicRef", List.of()),
-            Map.entry("$recursiveRef", List.of()),
-            Map.entry("contains", List.of("minContains", "maxContains")),
-            Map.entry("dependencies", List.of()),
-            Map.entry("dependentRequired", List.of()),
-            Map.entry("dependentSchemas", List.of()),
-            Map.entry("if", List.of("then", "else")),
-            Map.entry("not", List.of()),
-            Map.entry("pattern", List.of()),
-            Map.entry("propertyNames", List.of()));
-    /** Their effect depends on all other keywords of the schema. */
-    private static final Set<String> UNDECIDABLE = Set.of("unevaluatedItems", "unevaluatedProperties");
+    /** A division of longer numbers could take minutes. */
+    private static final int MAX_DIGITS = 400;
 
-    private List<String> reasons = new ArrayList<>();
-    /** Pairs of schemas that are being compared: schemas can contain themselves. */
-    private final Set<List<List<Integer>>> inProgress = new HashSet<>();
+    private final Budget budget;
+    private final Comparison comparison;
+    private final ContentRules content;
 
-    private final Map<JsonNode, Integer> ids = new IdentityHashMap<>();
-    private int steps;
-    /** The number of surrounding checks whose reasons are not kept. One reason is enough for them. */
-    private int trials;
+    JsonCompatibility(Budget budget) {
+        this.budget = budget;
+        comparison = new Comparison(this::check, budget);
+        content = new ContentRules(comparison, budget);
+    }
 
+    /** @throws UndecidableException if the schemas are beyond the limits */
     List<String> reasons(Part reader, Part writer) {
-        try {
-            check(reader.withIncluded(), writer.withIncluded(), "#");
-        } catch (UndecidableException e) {
-            reasons.add("the schemas cannot be compared: " + e.getMessage());
-        }
-        return reasons.stream().distinct().limit(MAX_REASONS).toList();
-    }
-
-    private void check(List<Part> reader, List<Part> writer, String path) {
-        if (++steps > MAX_STEPS || inProgress.size() > MAX_DEPTH) {
-            throw new UndecidableException("they are too complex");
-        }
-        if (Part.types(writer).isEmpty() || trials > 0 && !reasons.isEmpty()) {
-            return;
-        }
-        List<List<Integer>> pair = List.of(ids(reader), ids(writer));
-        if (!inProgress.add(pair)) {
-            return;
-        }
-        for (Part part : reader) {
-            if (part.isFalse()) {
-                reasons.add(path + ": no value is allowed here any more, but records may have one");
-            } else if (writer.stream().noneMatch(other -> Sameness.of(part, other))) {
-                Alternatives.of(writer).forEach(values -> check(part, values, path));
-            }
-        }
-        inProgress.remove(pair);
-    }
-
-    private List<Integer> ids(List<Part> parts) {
-        return parts.stream()
-                .map(part -> ids.computeIfAbsent(part.schema(), schema -> ids.size()))
+        return comparison.run(reader, writer, Location.ROOT).stream()
+                .map(Comparison.Reason::toString)
+                .distinct()
                 .toList();
     }
 
-    /** Runs a check without keeping its reasons. */
-    private boolean isAllowed(Runnable check) {
-        List<String> outer = reasons;
-        reasons = new ArrayList<>();
-        trials++;
-        check.run();
-        trials--;
-        boolean isAllowed = reasons.isEmpty();
-        reasons = outer;
-        return isAllowed;
-    }
-
-    private void check(Part reader, Alternatives values, String path) {
-        List<Part> writer = values.parts();
-        Set<ValueType> types = Part.types(writer);
-        if (types.isEmpty()) {
+    private void check(Part reader, Part writer, Location location) {
+        if (reader.kind() == Kind.ANYTHING || writer.kind() == Kind.NOTHING) {
             return;
         }
-        JsonNode allowed = reader.get("type");
-        if (allowed != null && !ValueType.allowedBy(allowed).containsAll(types)) {
-            reasons.add(path + "/type: is " + allowed + ", but records may have the types " + names(types));
+        if (reader.kind() == Kind.REFERENCE || writer.kind() == Kind.REFERENCE) {
+            checkTargets(reader, writer, location);
+        } else if (reader.combination() != null || writer.combination() != null) {
+            new CombinationRules(comparison, reader, writer, location, budget).check();
+        } else if (reader.kind() == writer.kind() || (reader.kind() == Kind.NUMBER && writer.kind() == Kind.INTEGER)) {
+            checkKeywords(reader, writer, location);
+        } else {
+            boolean isNarrowed = reader.kind() == Kind.INTEGER && writer.kind() == Kind.NUMBER;
+            comparison.refuse(
+                    location,
+                    isNarrowed ? "TYPE_NARROWED" : "TYPE_CHANGED",
+                    ("the reader has " + reader.kind() + ", but the writer has " + writer.kind())
+                            .toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private void checkTargets(Part reader, Part writer, Location location) {
+        Part read = target(reader);
+        Part written = target(writer);
+        if (read != null && written != null) {
+            comparison.require(read, written, location);
+        } else if (!isSameText(reader.get("$ref"), writer.get("$ref"))) {
+            // Another registry may have loaded the target from its URL.
+            comparison.refuse(location, "TYPE_CHANGED", "a reference with an unknown target was changed");
+        }
+    }
+
+    /** The part itself if it is not a reference. Null if the target is unknown. */
+    private static Part target(Part part) {
+        if (part.kind() != Kind.REFERENCE) {
+            return part;
+        }
+        JsonNode target = part.documents().target(part.schema());
+        return target.isMissingNode() ? null : part.child(target);
+    }
+
+    private void checkKeywords(Part reader, Part writer, Location location) {
+        switch (reader.kind()) {
+            case STRING -> {
+                checkLimits(reader, writer, location, "maxLength", "minLength");
+                checkPattern(reader.get("pattern"), writer.get("pattern"), location.child("pattern"));
+            }
+            case NUMBER, INTEGER -> {
+                checkLimits(reader, writer, location, "maximum", "minimum");
+                checkLimits(reader, writer, location, "exclusiveMaximum", "exclusiveMinimum");
+                checkDivisor(reader.get("multipleOf"), writer.get("multipleOf"), location.child("multipleOf"));
+            }
+            case OBJECT -> {
+                checkLimits(reader, writer, location, "maxProperties", "minProperties");
+                content.checkObject(reader, writer, location);
+            }
+            case ARRAY -> {
+                checkLimits(reader, writer, location, "maxItems", "minItems");
+                content.checkArray(reader, writer, location);
+            }
+            case ENUM -> checkValues(values(reader), values(writer), location.child("enum"));
+            case NOT -> {
+                // The reader may exclude less, so the roles are reversed.
+                if (comparison.attempt(writer.child(writer.get("not")), reader.child(reader.get("not")), location)
+                        != null) {
+                    comparison.refuse(
+                            location.child("not"), "NOT_TYPE_NARROWED", "excludes values that records may have");
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void checkLimits(Part reader, Part writer, Location location, String upper, String lower) {
+        checkLimit(reader.get(upper), writer.get(upper), location.child(upper), true);
+        checkLimit(reader.get(lower), writer.get(lower), location.child(lower), false);
+    }
+
+    private void checkLimit(JsonNode read, JsonNode written, Location location, boolean isUpper) {
+        if (!read.isNumber()) {
             return;
         }
-        for (Map.Entry<String, JsonNode> field : reader.schema().properties()) {
-            checkKeyword(reader, field.getKey(), field.getValue(), values, types, path + "/" + field.getKey());
-        }
-        if (types.contains(ValueType.OBJECT) && reader.restrictsProperties()) {
-            new PropertyRules(this::check, this::isAllowed, reasons).check(reader, writer, path);
-        }
-        if (types.contains(ValueType.ARRAY)) {
-            checkItems(reader, writer, path);
-        }
-    }
-
-    private void checkKeyword(
-            Part reader, String keyword, JsonNode value, Alternatives values, Set<ValueType> types, String path) {
-        List<Part> writer = values.parts();
-        switch (keyword) {
-            case "enum", "const" -> {
-                if (!containsValues(reader.values(), writer, types)) {
-                    reasons.add(path + ": records may have other values");
-                }
+        String change = "_ADDED";
+        if (written.isNumber()) {
+            int order = number(read).compareTo(number(written));
+            if (isUpper ? order >= 0 : order <= 0) {
+                return;
             }
-            case "required" -> checkRequired(reader, writer, types, path);
-            case "uniqueItems" -> {
-                if (value.booleanValue()
-                        && types.contains(ValueType.ARRAY)
-                        && writer.stream()
-                                .noneMatch(part -> part.schema().path(keyword).booleanValue())) {
-                    reasons.add(path + ": records may repeat items");
-                }
-            }
-            case "anyOf", "oneOf" -> checkBranches(reader, keyword, values, types, path);
-            default -> {
-                if (!Limits.allow(reader, keyword, writer, types)) {
-                    reasons.add(path + ": is " + value + ", but records may have values outside of this limit");
-                } else if (isChanged(reader, keyword, writer, types)) {
-                    reasons.add(
-                            path + ": the effect of this change cannot be decided. The keyword must stay as it was");
-                }
-            }
+            change = isUpper ? "_DECREASED" : "_INCREASED";
+        }
+        String keyword = location.name().replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT);
+        comparison.refuse(location, keyword + change, "records may have values outside of this limit");
+    }
+
+    private void checkPattern(JsonNode read, JsonNode written, Location location) {
+        if (read.isTextual() && !isSameText(read, written)) {
+            comparison.refuse(
+                    location,
+                    written.isTextual() ? "PATTERN_CHANGED" : "PATTERN_ADDED",
+                    "records may have strings that do not match");
         }
     }
 
-    private static String names(Set<ValueType> types) {
-        return types.stream()
-                .map(type -> type.schema().get("type").textValue())
-                .toList()
-                .toString();
-    }
-
-    private static boolean containsValues(Set<JsonNode> allowed, List<Part> writer, Set<ValueType> types) {
-        return writer.stream().anyMatch(part -> part.values() != null && allowed.containsAll(part.values()))
-                || types.equals(Set.of(ValueType.NULL)) && allowed.stream().anyMatch(JsonNode::isNull);
-    }
-
-    private void checkRequired(Part reader, List<Part> writer, Set<ValueType> types, String path) {
-        if (!types.contains(ValueType.OBJECT) || !reader.get("required").isArray()) {
+    private void checkDivisor(JsonNode read, JsonNode written, Location location) {
+        if (!read.isNumber() || (written.isNumber() && divides(number(read), number(written)))) {
             return;
         }
-        for (JsonNode name : reader.get("required")) {
-            String property = name.textValue();
-            boolean hasDefault = Part.withIncluded(reader.property(property)).stream()
-                    .anyMatch(part -> part.schema().has("default"));
-            if (!hasDefault && writer.stream().noneMatch(part -> part.requires(property))) {
-                reasons.add(
-                        path + ": '" + property + "' is required, but records may lack it. A default would allow this");
-            }
+        String errorType = "MULTIPLE_OF_ADDED";
+        if (written.isNumber()) {
+            errorType = divides(number(written), number(read)) ? "MULTIPLE_OF_EXPANDED" : "MULTIPLE_OF_CHANGED";
         }
+        comparison.refuse(location, errorType, "records may have other numbers");
     }
 
-    private static boolean isChanged(Part reader, String keyword, List<Part> writer, Set<ValueType> types) {
-        if (keyword.equals("pattern") && !types.contains(ValueType.STRING)) {
+    private boolean divides(BigDecimal divisor, BigDecimal number) {
+        if (divisor.compareTo(number) == 0) {
+            return true;
+        }
+        long shift = Math.abs((long) divisor.scale() - number.scale());
+        if (divisor.signum() == 0 || shift > MAX_DIGITS) {
             return false;
         }
-        List<String> related = FIXED.get(keyword);
-        return UNDECIDABLE.contains(keyword)
-                || related != null
-                        && writer.stream()
-                                .noneMatch(part -> isSame(reader, part, keyword)
-                                        && related.stream().allMatch(other -> isSame(reader, part, other)));
+        budget.spend(shift);
+        int scale = Math.max(divisor.scale(), number.scale());
+        return number.setScale(scale)
+                        .unscaledValue()
+                        .remainder(divisor.setScale(scale).unscaledValue())
+                        .signum()
+                == 0;
     }
 
-    private static boolean isSame(Part reader, Part writer, String keyword) {
-        JsonNode ours = reader.get(keyword);
-        JsonNode theirs = writer.get(keyword);
-        return ours == null || theirs == null ? ours == theirs : Sameness.of(reader.child(ours), writer.child(theirs));
-    }
-
-    private void checkItems(Part reader, List<Part> writer, String path) {
-        int count = reader.itemCount();
-        int maxCount = Integer.MAX_VALUE;
-        for (Part part : writer) {
-            count = Math.max(count, part.itemCount());
-            maxCount = part.get("maxItems") == null
-                    ? maxCount
-                    : Math.min(maxCount, part.get("maxItems").asInt());
-        }
-        // The last index stands for all items without a schema of their own.
-        for (int i = 0; i <= count && i < maxCount; i++) {
-            int index = i;
-            List<Part> ours = Part.withIncluded(reader.item(index));
-            List<Part> theirs = Part.withIncluded(
-                    writer.stream().flatMap(part -> part.item(index).stream()).toList());
-            check(ours, theirs, path + "/items" + (index < count ? "/" + index : ""));
+    private void checkValues(Set<String> read, Set<String> written, Location location) {
+        if (!read.containsAll(written)) {
+            comparison.refuse(
+                    location,
+                    written.containsAll(read) ? "ENUM_ARRAY_NARROWED" : "ENUM_ARRAY_CHANGED",
+                    "records may have other values");
         }
     }
 
-    private void checkBranches(Part reader, String keyword, Alternatives values, Set<ValueType> types, String path) {
-        if (fitsBranch(reader, keyword, values, path)) {
-            return;
+    private Set<String> values(Part part) {
+        Set<String> values = new HashSet<>();
+        for (JsonNode value : part.get("const").isMissingNode() ? part.get("enum") : List.of(part.get("const"))) {
+            String text = JsonText.sorted(value);
+            budget.spend(2 + text.length());
+            values.add(text);
         }
-        for (ValueType type : types) {
-            Alternatives typed = values.ofType(type);
-            if (!fitsBranch(reader, keyword, typed, path)) {
-                reasons.add(path + ": values of the type " + names(Set.of(type)) + " may match none of these schemas"
-                        + (keyword.equals("oneOf")
-                                ? ", or several. Different constants in a required property help"
-                                : ""));
-                explain(reader, keyword, typed, type, path);
-            }
-        }
+        return values;
     }
 
-    /** If only one branch is for values of this type, its own reasons help more. */
-    private void explain(Part reader, String keyword, Alternatives values, ValueType type, String path) {
-        List<List<Part>> branches = new ArrayList<>();
-        reader.get(keyword).forEach(branch -> branches.add(reader.child(branch).withIncluded()));
-        branches.removeIf(branch -> !Part.types(branch).contains(type));
-        if (branches.size() == 1 && trials == 0) {
-            check(branches.get(0), values.parts(), path);
-        }
+    private BigDecimal number(JsonNode node) {
+        BigDecimal number = node.decimalValue();
+        budget.spend(number.precision());
+        return number;
     }
 
-    private boolean fitsBranch(Part reader, String keyword, Alternatives values, String path) {
-        JsonNode branches = reader.get(keyword);
-        for (int i = 0; i < branches.size(); i++) {
-            List<Part> branch = reader.child(branches.get(i)).withIncluded();
-            if (isAllowed(() -> check(branch, values.parts(), path))) {
-                return keyword.equals("anyOf") || fitsNoOther(reader, i, values);
-            }
-        }
-        return false;
-    }
-
-    private static boolean fitsNoOther(Part reader, int chosen, Alternatives values) {
-        JsonNode branches = reader.get("oneOf");
-        for (int i = 0; i < branches.size(); i++) {
-            Part other = reader.child(branches.get(i));
-            if (i != chosen
-                    && values.excluded().stream().noneMatch(excluded -> Sameness.of(other, excluded))
-                    && !Disjointness.isCertain(other.withIncluded(), values.parts())) {
-                return false;
-            }
-        }
-        return true;
+    private boolean isSameText(JsonNode read, JsonNode written) {
+        budget.spend(read.asText().length());
+        return read.getNodeType() == written.getNodeType() && read.asText().equals(written.asText());
     }
 }

@@ -1,49 +1,34 @@
 package io.barnabas.schema.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** A JSON schema. */
+/** A JSON schema. Every JSON text can be parsed as one, because other registries store schemas that are not valid. */
 public final class JsonSchema implements ParsedSchema {
-    /** Keeps numbers as they were written. */
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
-
     private final JsonNode root;
-    private final Documents documents;
+    private final Map<String, JsonNode> referenced;
 
-    private JsonSchema(JsonNode root, Documents documents) {
+    private JsonSchema(JsonNode root, Map<String, JsonNode> referenced) {
         this.root = root;
-        this.documents = documents;
+        this.referenced = referenced;
     }
 
+    /** @throws InvalidSchemaException if the text or one that it uses is not JSON */
     public static JsonSchema parse(SchemaText text) throws InvalidSchemaException {
         Map<String, JsonNode> referenced = new LinkedHashMap<>();
         for (Map.Entry<String, String> document : text.resolved().entrySet()) {
-            referenced.put(document.getKey(), tree(document.getValue()));
+            referenced.put(document.getKey(), JsonText.read(document.getValue()));
         }
-        JsonNode root = tree(text.text());
-        return new JsonSchema(root, new Documents(root, referenced));
-    }
-
-    private static JsonNode tree(String text) throws InvalidSchemaException {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new InvalidSchemaException("Invalid JSON: " + e.getOriginalMessage(), e);
-        }
+        return new JsonSchema(JsonText.read(text.text()), referenced);
     }
 
     @Override
@@ -57,8 +42,57 @@ public final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public String normalizedText() {
+        return JsonText.sorted(root);
+    }
+
+    @Override
+    public void validateAsNew() throws InvalidSchemaException {
+        try {
+            new Validation(new Documents(root, referenced, new Budget())).check(root);
+            // Later calls could not report that the paths of the tags are too long.
+            JsonTags.read(root);
+        } catch (UndecidableException e) {
+            throw Validation.invalid("it cannot be checked: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public Set<String> topLevelFields() {
+        Set<String> names = new LinkedHashSet<>();
+        root.path("properties").fieldNames().forEachRemaining(names::add);
+        return names;
+    }
+
+    @Override
+    public Map<SchemaEntity, Set<String>> tags() {
+        return JsonTags.read(root);
+    }
+
+    @Override
+    public String withTags(Map<SchemaEntity, Set<String>> toAdd, Map<SchemaEntity, Set<String>> toRemove)
+            throws InvalidSchemaException {
+        JsonNode copy = root.deepCopy();
+        try {
+            JsonTags.change(copy, toAdd, Set::add);
+            JsonTags.change(copy, toRemove, Set::remove);
+        } catch (UndecidableException e) {
+            throw Validation.invalid("its tags cannot be changed: " + e.getMessage());
+        }
+        return copy.toString();
+    }
+
+    @Override
     public List<String> reasonsAgainstReading(ParsedSchema writer) {
-        JsonSchema other = (JsonSchema) writer;
-        return new JsonCompatibility().reasons(new Part(root, documents), new Part(other.root, other.documents));
+        Budget budget = new Budget();
+        try {
+            return new JsonCompatibility(budget).reasons(whole(budget), ((JsonSchema) writer).whole(budget));
+        } catch (UndecidableException e) {
+            return List.of("the schemas cannot be compared: " + e.getMessage());
+        }
+    }
+
+    private Part whole(Budget budget) {
+        return Part.of(root, new Documents(root, referenced, budget));
     }
 }

@@ -1,153 +1,162 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayDeque;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One of the schemas that all apply to the same value. */
-record Part(JsonNode schema, Documents documents) {
-    private static final List<String> PROPERTIES = List.of("properties", "patternProperties", "additionalProperties");
+/**
+ * A schema, or those of its keywords that belong to one kind. For Confluent's registry, a schema with keywords of several
+ * kinds is an {@code allOf} of such parts: {@code {"type": "string", "enum": ["a"]}} has two.
+ */
+record Part(Kind kind, JsonNode schema, Documents documents) {
+    /** The kinds, with the keywords that imply them. */
+    enum Kind {
+        ANYTHING,
+        NOTHING,
+        NULL,
+        BOOLEAN,
+        INTEGER,
+        NUMBER("maximum", "minimum", "exclusiveMaximum", "exclusiveMinimum", "multipleOf"),
+        STRING("maxLength", "minLength", "pattern"),
+        ARRAY("items", "prefixItems", "additionalItems", "maxItems", "minItems", "uniqueItems", "contains"),
+        OBJECT(
+                "properties",
+                "patternProperties",
+                "additionalProperties",
+                "required",
+                "maxProperties",
+                "minProperties",
+                "propertyNames",
+                "dependencies",
+                "dependentRequired",
+                "dependentSchemas"),
+        ENUM("enum", "const"),
+        NOT("not"),
+        CONDITION("if", "then", "else"),
+        REFERENCE("$ref"),
+        ALL_OF("allOf"),
+        ANY_OF("anyOf"),
+        ONE_OF("oneOf"),
+        /** An array in {@code type}, which counts as {@code anyOf}. */
+        TYPE_LIST,
+        /** Keywords of several kinds, which count as {@code allOf}. */
+        MIXED;
 
-    /** The schema with everything that it includes by {@code $ref} and {@code allOf}. Empty if every value is valid. */
-    List<Part> withIncluded() {
-        List<Part> parts = new ArrayList<>();
-        Set<JsonNode> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<Part> open = new ArrayDeque<>(List.of(this));
-        while (!open.isEmpty()) {
-            Part part = open.pop();
-            JsonNode schema = part.schema;
-            boolean isReference = schema.has("$ref");
-            if (!visited.add(schema)
-                    || schema.isBoolean() && schema.booleanValue()
-                    || schema.isEmpty() && schema.isObject()) {
-                continue;
-            }
-            if (isReference) {
-                open.push(child(documents.target(schema)));
-            }
-            if (!isReference || !documents.ignoresSiblingsOfReferences()) {
-                parts.add(part);
-                schema.path("allOf").forEach(each -> open.push(child(each)));
-            }
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<String> keywords;
+
+        Kind(String... keywords) {
+            this.keywords = List.of(keywords);
         }
-        return parts;
     }
 
-    static List<Part> withIncluded(List<Part> parts) {
-        return parts.stream().flatMap(part -> part.withIncluded().stream()).toList();
+    private static final Map<String, Kind> TYPES = Map.of(
+            "null", Kind.NULL,
+            "boolean", Kind.BOOLEAN,
+            "integer", Kind.INTEGER,
+            "number", Kind.NUMBER,
+            "string", Kind.STRING,
+            "array", Kind.ARRAY,
+            "object", Kind.OBJECT);
+
+    /** A stored schema can have anything in the place of a schema. That allows every value. */
+    static Part of(JsonNode schema, Documents documents) {
+        if (!schema.isObject()) {
+            return new Part(isFalse(schema) ? Kind.NOTHING : Kind.ANYTHING, schema, documents);
+        }
+        Set<Kind> kinds = kinds(schema, documents);
+        Kind kind = kinds.size() > 1 ? Kind.MIXED : kinds.stream().findAny().orElse(Kind.ANYTHING);
+        return new Part(kind, schema, documents);
     }
 
-    Part child(JsonNode child) {
-        return new Part(child, documents);
-    }
-
-    /** Null if the keyword is missing. */
-    JsonNode get(String keyword) {
-        return schema.get(keyword);
-    }
-
-    /** Whether no value is valid. */
-    boolean isFalse() {
+    static boolean isFalse(JsonNode schema) {
         return schema.isBoolean() && !schema.booleanValue();
     }
 
-    /** The types that all of the parts allow. */
-    static Set<ValueType> types(List<Part> parts) {
-        Set<ValueType> types = EnumSet.allOf(ValueType.class);
-        for (Part part : parts) {
-            if (part.isFalse()) {
-                return EnumSet.noneOf(ValueType.class);
-            }
-            if (part.get("type") != null) {
-                types.retainAll(ValueType.allowedBy(part.get("type")));
-            }
-            Set<JsonNode> values = part.values();
-            if (values != null) {
-                types.removeIf(type -> values.stream().noneMatch(value -> ValueType.of(value) == type));
+    private static Set<Kind> kinds(JsonNode schema, Documents documents) {
+        Draft draft = documents.draft(schema);
+        if (schema.has("$ref") && draft.ignoresSiblingsOfReferences()) {
+            return EnumSet.of(Kind.REFERENCE);
+        }
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        for (Kind kind : Kind.values()) {
+            for (String keyword : kind.keywords) {
+                if (schema.has(keyword) && draft.has(keyword)) {
+                    kinds.add(kind);
+                }
             }
         }
+        Set<Kind> types = types(schema, documents);
+        kinds.removeAll(types);
+        if (types.contains(Kind.INTEGER)) {
+            kinds.remove(Kind.NUMBER);
+        }
+        kinds.addAll(schema.path("type").isArray() ? Set.of(Kind.TYPE_LIST) : types);
+        return kinds;
+    }
+
+    private static Set<Kind> types(JsonNode schema, Documents documents) {
+        JsonNode type = schema.path("type");
+        Set<Kind> types = EnumSet.noneOf(Kind.class);
+        documents.budget().spend(type.size());
+        for (JsonNode name : type.isArray() ? type : List.of(type)) {
+            types.add(TYPES.getOrDefault(name.isTextual() ? name.textValue() : "", Kind.ANYTHING));
+        }
+        types.remove(Kind.ANYTHING);
         return types;
     }
 
-    /** The only allowed values, or null if they are not listed. */
-    Set<JsonNode> values() {
-        if (get("const") == null && get("enum") == null) {
-            return null;
+    Part child(JsonNode child) {
+        return of(child, documents);
+    }
+
+    /** A missing node if the schema or its draft does not have the keyword. */
+    JsonNode get(String keyword) {
+        return schema.has(keyword) && documents.draft(schema).has(keyword)
+                ? schema.get(keyword)
+                : MissingNode.getInstance();
+    }
+
+    /** {@code ALL_OF}, {@code ANY_OF} or {@code ONE_OF}; null if this part does not combine others. */
+    Kind combination() {
+        return switch (kind) {
+            case ALL_OF, MIXED -> Kind.ALL_OF;
+            case ANY_OF, TYPE_LIST -> Kind.ANY_OF;
+            case ONE_OF -> Kind.ONE_OF;
+            default -> null;
+        };
+    }
+
+    /** The parts that this one combines, or else only itself. */
+    List<Part> members() {
+        List<Part> members = new ArrayList<>();
+        switch (kind) {
+            case MIXED -> kinds(schema, documents).forEach(each -> members.add(new Part(each, schema, documents)));
+            case TYPE_LIST -> types(schema, documents).forEach(each -> members.add(new Part(each, schema, documents)));
+            case ALL_OF, ANY_OF, ONE_OF -> get(kind.keywords.get(0)).forEach(each -> members.add(child(each)));
+            default -> members.add(this);
         }
-        Set<JsonNode> values = new HashSet<>();
-        schema.path("enum").forEach(values::add);
-        if (get("const") != null) {
-            boolean isListed = get("enum") == null || values.contains(get("const"));
-            return isListed ? Set.of(get("const")) : Set.of();
-        }
-        return values;
+        return members;
     }
 
-    boolean restrictsProperties() {
-        return PROPERTIES.stream().anyMatch(schema::has);
+    /** The location of one of the {@link #members()}. */
+    Location locate(int member, Location own) {
+        return combination() == kind ? own.child(kind.keywords.get(0)).child(member) : own;
     }
 
-    Set<String> propertyNames() {
-        Set<String> names = new HashSet<>();
-        schema.path("properties").fieldNames().forEachRemaining(names::add);
-        return names;
+    /** By identity: equal text can mean something else in another place, and comparing it takes long. */
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public boolean equals(Object other) {
+        return other instanceof Part part && kind == part.kind && schema == part.schema;
     }
 
-    boolean requires(String property) {
-        for (JsonNode name : schema.path("required")) {
-            if (name.asText().equals(property)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The schemas for the property with this name. Empty if it can have every value. */
-    List<Part> property(String name) {
-        List<Part> parts = new ArrayList<>();
-        JsonNode named = schema.path("properties").get(name);
-        if (named != null) {
-            parts.add(child(named));
-        }
-        for (Map.Entry<String, JsonNode> pattern :
-                schema.path("patternProperties").properties()) {
-            if (NamePattern.matches(pattern.getKey(), name)) {
-                parts.add(child(pattern.getValue()));
-            }
-        }
-        if (parts.isEmpty() && get("additionalProperties") != null) {
-            parts.add(child(get("additionalProperties")));
-        }
-        return parts;
-    }
-
-    /** The number of items that have schemas of their own. */
-    int itemCount() {
-        return items().size();
-    }
-
-    /** The schema for the item at this index as a list, which is empty if it can have every value. */
-    List<Part> item(int index) {
-        JsonNode items = items();
-        JsonNode item = index < items.size() ? items.get(index) : otherItems();
-        return item == null ? List.of() : List.of(child(item));
-    }
-
-    private JsonNode items() {
-        return schema.has("prefixItems") || !schema.path("items").isArray()
-                ? schema.path("prefixItems")
-                : schema.get("items");
-    }
-
-    private JsonNode otherItems() {
-        return schema.path("items").isArray() ? schema.get("additionalItems") : schema.get("items");
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(schema) + kind.hashCode();
     }
 }

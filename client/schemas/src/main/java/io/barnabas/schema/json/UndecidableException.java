@@ -1,6 +1,6 @@
 package io.barnabas.schema.json;
 
-/** The effect of a keyword cannot be decided. The message says why. */
+/** A schema is beyond the limits against hostile input. The message says why. */
 final class UndecidableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

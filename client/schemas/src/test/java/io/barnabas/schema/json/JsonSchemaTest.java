@@ -10,6 +10,7 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -17,6 +18,10 @@ import io.barnabas.schema.parser.SchemaParser;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +31,21 @@ class JsonSchemaTest {
 
     private static JsonSchema parse(String text) throws InvalidSchemaException {
         return (JsonSchema) SchemaParser.parse(SchemaText.of(SchemaType.JSON, text));
+    }
+
+    private static JsonSchema parseQuoted(String text) throws InvalidSchemaException {
+        return JsonSchema.parse(SchemaText.of(SchemaType.JSON, text.replace('\'', '"')));
+    }
+
+    private static void assertStoredOnly(String text) throws InvalidSchemaException {
+        JsonSchema stored = parse(text);
+
+        assertEquals(List.of(), stored.reasonsAgainstReading(parse(stored.canonicalText())));
+        assertThrows(InvalidSchemaException.class, stored::validateAsNew);
+    }
+
+    private static String repeat(int count, IntFunction<String> element) {
+        return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining(","));
     }
 
     private static boolean isValidForOthers(String text) {
@@ -48,14 +68,27 @@ class JsonSchemaTest {
             strings = {
                 "true",
                 "{}",
-                "{\"type\":[\"string\",\"null\"],\"title\":5,\"unknown\":{\"type\":7}}",
+                "{\"type\":[\"string\",\"null\"],\"$comment\":5,\"unknown\":{\"type\":7}}",
                 "{\"properties\":{\"$ref\":{\"type\":\"string\"},\"type\":{\"const\":7}}}",
                 "{\"items\":[{\"type\":\"string\"}],\"additionalItems\":false}",
                 "{\"dependencies\":{\"a\":[\"b\"],\"c\":{\"required\":[\"d\"]}}}",
-                "{\"enum\":[{\"type\":7}],\"default\":{\"$ref\":5}}"
+                "{\"enum\":[{\"type\":7}],\"default\":{\"$ref\":5}}",
+                "{\"type\":[],\"anyOf\":[],\"required\":[\"a\",\"a\"],\"minLength\":-1,\"maximum\":1E+999999999}",
+                "{\"$schema\":\"http://json-schema.org/draft-03/schema#\"}",
+                "{\"$schema\":\"http://example.com/own\"}",
+                "{\"$schema\":\"http://json-schema.org/draft-04/schema#\",\"minimum\":1,\"exclusiveMinimum\":true}",
+                "{\"properties\":{\"a\":{\"$id\":\"#/x\"},\"b\":{\"$id\":\"#/x\"}}}",
+                "{\"definitions\":{\"unused\":{\"type\":\"text\",\"$ref\":\"#/nothing\"}}}",
+                "{\"$ref\":\"#/definitions/Box[int]\",\"type\":\"text\",\"definitions\":{\"Box[int]\":{}}}",
+                "{\"anyOf\":[{\"$ref\":\"#/a%20b\"},{\"$ref\":\"#/c+d\"},{\"$ref\":\"#/e%\"}],\"a b\":{},\"c+d\":{},\"e%\":{}}",
+                "{\"$id\":\"urn:x:y\",\"items\":{\"$id\":\"http://x/a\",\"items\":{\"$ref\":\"#/b\"}},\"b\":{\"$ref\":\"urn:x:y\"}}"
             })
     void shouldAcceptValidSchemas(String text) throws InvalidSchemaException {
-        assertEquals(text, parse(text).canonicalText());
+        JsonSchema schema = parse(text);
+
+        schema.validateAsNew();
+
+        assertEquals(text, schema.canonicalText());
     }
 
     @ParameterizedTest
@@ -65,37 +98,79 @@ class JsonSchemaTest {
                 "\"string\"",
                 "[]",
                 "{\"type\":\"text\"}",
-                "{\"type\":[]}",
                 "{\"required\":true}",
-                "{\"required\":[\"a\",\"a\"]}",
-                "{\"minLength\":-1}",
                 "{\"maxItems\":1.5}",
                 "{\"multipleOf\":0}",
                 "{\"properties\":{\"a\":5}}",
                 "{\"properties\":{\"a\":{\"items\":[{\"type\":\"x\"}]}}}",
-                "{\"anyOf\":[]}",
                 "{\"dependencies\":{\"a\":5}}",
                 "{\"enum\":5}",
+                "{\"description\":null}",
+                "{\"exclusiveMinimum\":true}",
+                "{\"$ref\":5}",
                 "{\"pattern\":5}"
             })
-    void shouldRejectInvalidKeywordsLikeTheMetaSchema(String text) {
-        assertThrows(InvalidSchemaException.class, () -> parse(text));
+    void shouldRejectInvalidKeywordsLikeTheMetaSchema(String text) throws InvalidSchemaException {
+        assertStoredOnly(text);
         assertTrue(!isValidForOthers(text), "The meta-schema accepts " + text);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{\"$schema\":\"http://json-schema.org/draft-03/schema#\"}",
-                "{\"$schema\":\"http://example.com/own\"}",
                 "{\"$ref\":\"#/definitions/a\"}",
                 "{\"$ref\":\"other.json\"}",
                 "{\"$ref\":\"http://localhost/other.json\"}",
-                "{\"maximum\":1e999999999}",
-                "{\"a\":1} {}"
+                "{\"$ref\":\"#/a\",\"a\":{\"type\":\"text\"}}",
+                "{\"pattern\":\"(\"}",
+                "{\"patternProperties\":{\"(\":{}}}"
             })
-    void shouldRejectWhatCannotBeUsed(String text) {
+    void shouldRejectWhatCannotBeUsed(String text) throws InvalidSchemaException {
+        assertStoredOnly(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "{\"a\":1} {}", "{\"maximum\":1e99999999999}"})
+    void shouldRejectWhatIsNotJson(String text) {
         assertThrows(InvalidSchemaException.class, () -> parse(text));
+    }
+
+    @Test
+    void shouldSortKeysButNotArraysToNormalize() throws InvalidSchemaException {
+        assertEquals(
+                "{'anyOf':[{'maximum':1.50,'type':'number'},true],'required':['b','a']}".replace('\'', '"'),
+                parseQuoted("{'required':['b','a'],'anyOf':[{'type':'number','maximum':1.50},true]}")
+                        .normalizedText());
+    }
+
+    @Test
+    void shouldListTopLevelFields() throws InvalidSchemaException {
+        assertEquals(
+                Set.of("a", "b"),
+                parseQuoted("{'properties':{'a':{'properties':{'c':{}}},'b':true}}")
+                        .topLevelFields());
+    }
+
+    @Test
+    void shouldAddListAndRemoveTags() throws InvalidSchemaException {
+        JsonSchema plain = parseQuoted("{'properties':{'a.b':{},'c':{'items':{'oneOf':[{},{'properties':{'d':{}}}]}},"
+                + "'e':{'type':'object'}},'definitions':{'F':{'type':'object'}}}");
+        Map<SchemaEntity, Set<String>> tags = Map.of(
+                new SchemaEntity("object", false), Set.of("PUBLIC"),
+                new SchemaEntity("object.a.b", true), Set.of("PII", "SECRET"),
+                new SchemaEntity("object.c.array.oneof.1.object.d", true), Set.of("PII"),
+                new SchemaEntity("object.e", true), Set.of("PII"),
+                new SchemaEntity("definitions.F.object", false), Set.of("PII"));
+
+        JsonSchema tagged = parse(plain.withTags(tags, Map.of()));
+
+        assertEquals(tags, tagged.tags());
+        assertTrue(tagged.canonicalText().contains("\"d\":{\"confluent:tags\":[\"PII\"]}"));
+        assertEquals(Map.of(), plain.tags());
+        assertEquals(plain.canonicalText(), tagged.withTags(tags, tags));
+        assertThrows(
+                InvalidSchemaException.class,
+                () -> plain.withTags(Map.of(new SchemaEntity("object.x", true), Set.of("PII")), Map.of()));
     }
 
     @Test
@@ -109,6 +184,7 @@ class JsonSchemaTest {
 
         JsonSchema schema = JsonSchema.parse(text);
 
+        schema.validateAsNew();
         assertEquals(List.of(), schema.reasonsAgainstReading(parse("{\"type\":[\"null\",\"string\"]}")));
         assertEquals(
                 1,
@@ -137,6 +213,48 @@ class JsonSchemaTest {
         assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
             assertTrue(!one.reasonsAgainstReading(other).isEmpty());
             assertTrue(slowPattern.reasonsAgainstReading(longName).get(0).contains("too long"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(|)", "(b?|c?)", "((){99999}){99999}"})
+    void shouldLimitPatternsThatReadNoCharacter(String part) throws InvalidSchemaException {
+        JsonSchema slow = parseQuoted("{'patternProperties':{'$" + part.repeat(50) + "^':false}}");
+        JsonSchema named = parseQuoted("{'properties':{'a':{}}}");
+
+        List<String> reasons =
+                assertTimeoutPreemptively(Duration.ofSeconds(60), () -> slow.reasonsAgainstReading(named));
+
+        assertTrue(reasons.get(0).contains("too long"), reasons.toString());
+    }
+
+    @Test
+    void shouldCompareOrdinarySchemasOfTheLargestSize() throws InvalidSchemaException {
+        String text = "{'properties':{" + repeat(110_000, i -> "'p" + i + "':{'type':['string','null']}") + "}}";
+        JsonSchema large = parseQuoted(text);
+
+        large.validateAsNew();
+
+        assertEquals(List.of(), large.reasonsAgainstReading(parseQuoted(text)));
+    }
+
+    @Test
+    void shouldGiveUpOnHostileSchemasOfTheLargestSize() throws InvalidSchemaException {
+        JsonSchema rising = parseQuoted("{'oneOf':[" + repeat(200_000, i -> "{'maximum':" + i + "}") + "]}");
+        JsonSchema falling =
+                parseQuoted("{'oneOf':[" + repeat(200_000, i -> "{'maximum':" + (199_999 - i) + "}") + "]}");
+        String nested = "{'$ref':'#/0'," + repeat(90_000, i -> "'" + i + "':{'anyOf':[{'$ref':'#/" + (i + 1) + "'}]}")
+                + ",'90000':{}}";
+        JsonSchema longPaths = parseQuoted(("{'properties':{'" + "n".repeat(40_000) + "':").repeat(50)
+                + "{'properties':{" + repeat(60_000, i -> "'" + i + "':{'confluent:tags':['a']}") + "}}".repeat(51));
+
+        assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
+            assertTrue(rising.reasonsAgainstReading(falling).get(0).contains("cannot be compared"));
+            assertTrue(parseQuoted(nested)
+                    .reasonsAgainstReading(parseQuoted(nested))
+                    .get(0)
+                    .contains("unions are nested"));
+            assertThrows(InvalidSchemaException.class, longPaths::validateAsNew);
         });
     }
 }

@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Small random schemas and values that often fit each other. */
+/**
+ * Small random schemas and values that often fit each other. They lack what Confluent's rules do not check completely: oneOf,
+ * contains, propertyNames, patternProperties, and keywords without their type.
+ */
 final class RandomJson {
     private static final List<String> NAMES = List.of("a", "b", "ab");
 
@@ -50,8 +53,9 @@ final class RandomJson {
         if (random.nextInt(8) == 0) {
             return String.valueOf(random.nextInt(4) > 0);
         }
-        return IntStream.range(0, 1 + random.nextInt(3))
-                .mapToObj(i -> keyword(depth))
+        String type = one(List.of("null", "boolean", "string", "integer", "number", "array", "object", "object"));
+        return IntStream.range(0, depth == 0 ? 1 : 1 + random.nextInt(3))
+                .mapToObj(i -> i == 0 ? "\"type\":\"" + type + "\"" : keyword(type, depth))
                 .collect(Collectors.toMap(
                         keyword -> keyword.substring(0, keyword.indexOf(':')), keyword -> keyword, (one, other) -> one))
                 .values()
@@ -73,29 +77,44 @@ final class RandomJson {
         };
     }
 
-    private String keyword(int depth) {
-        String type = one(List.of("null", "boolean", "string", "integer", "number", "array", "object", "object"));
+    private String keyword(String type, int depth) {
         String count = String.valueOf(random.nextInt(3));
-        if (random.nextInt(3) == 0 || depth == 0) {
-            return "\"type\":\"" + type + "\"";
-        }
-        return switch (random.nextInt(18)) {
-            case 0 -> "\"enum\":[" + value(1) + "," + "7]";
-            case 1 -> "\"const\":" + value(1);
-            case 2 -> "\"" + one(List.of("maximum", "minimum", "exclusiveMaximum", "exclusiveMinimum")) + "\":" + count;
-            case 3 -> "\"" + one(List.of("maxLength", "minLength", "maxItems", "minItems")) + "\":" + count;
-            case 4 -> "\"" + one(List.of("maxProperties", "minProperties")) + "\":" + count;
-            case 5 -> "\"multipleOf\":" + one(List.of("1", "2", "0.5"));
-            case 6 -> "\"uniqueItems\":true";
-            case 7 -> "\"required\":[\"" + one(NAMES) + "\"]";
-            case 8 -> "\"additionalProperties\":" + one(List.of("false", schema(depth - 1)));
-            case 9 -> "\"patternProperties\":{\"" + one(List.of("a", "^a", "b$")) + "\":" + schema(depth - 1) + "}";
-            case 10 -> "\"items\":" + schema(depth - 1);
-            case 11 -> "\"items\":[" + schema(depth - 1) + "],\"additionalItems\":" + schema(depth - 1);
-            case 12 -> "\"" + one(List.of("not", "contains", "propertyNames")) + "\":" + schema(depth - 1);
-            case 13, 14 ->
-                "\"" + one(List.of("anyOf", "oneOf", "allOf")) + "\":[" + schema(depth - 1) + "," + schema(depth - 1)
-                        + "]";
+        return switch (random.nextInt(9)) {
+            case 0 -> one(List.of("\"enum\":[" + value(1) + ",7]", "\"const\":" + value(1)));
+            case 1 -> "\"not\":" + schema(depth - 1);
+            case 2, 3 ->
+                "\"" + one(List.of("anyOf", "allOf")) + "\":[" + schema(depth - 1) + "," + schema(depth - 1) + "]";
+            default ->
+                switch (type) {
+                    case "string" -> "\"" + one(List.of("maxLength", "minLength")) + "\":" + count;
+                    case "integer", "number" -> numberKeyword(count);
+                    case "array" -> arrayKeyword(count, depth);
+                    case "object" -> objectKeyword(count, depth);
+                    default -> "\"title\":\"t\"";
+                };
+        };
+    }
+
+    private String numberKeyword(String count) {
+        return random.nextInt(3) == 0
+                ? "\"multipleOf\":" + one(List.of("1", "2", "0.5"))
+                : "\"" + one(List.of("maximum", "minimum", "exclusiveMaximum", "exclusiveMinimum")) + "\":" + count;
+    }
+
+    private String arrayKeyword(String count, int depth) {
+        return switch (random.nextInt(4)) {
+            case 0 -> "\"" + one(List.of("maxItems", "minItems")) + "\":" + count;
+            case 1 -> "\"uniqueItems\":true";
+            case 2 -> "\"items\":" + schema(depth - 1);
+            default -> "\"items\":[" + schema(depth - 1) + "],\"additionalItems\":" + schema(depth - 1);
+        };
+    }
+
+    private String objectKeyword(String count, int depth) {
+        return switch (random.nextInt(6)) {
+            case 0 -> "\"" + one(List.of("maxProperties", "minProperties")) + "\":" + count;
+            case 1 -> "\"required\":[\"" + one(NAMES) + "\"]";
+            case 2 -> "\"additionalProperties\":" + one(List.of("false", schema(depth - 1)));
             default -> "\"properties\":" + object(() -> schema(depth - 1));
         };
     }
