@@ -51,6 +51,7 @@
     <!-- SQL on topics. config/components/sql.xml installs the same versions. -->
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
+    <google-common-protos.version>2.63.1</google-common-protos.version>
     <jackson.version>2.23.0</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <htmx.version>2.0.10</htmx.version>
@@ -59,7 +60,6 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
     <kerby.version>2.1.2</kerby.version>
-    <kotlin.version>2.3.20</kotlin.version>
     <log4j.version>2.25.4</log4j.version>
     <lz4.version>1.14.1</lz4.version>
     <netty.version>4.2.21.Final</netty.version>
@@ -67,11 +67,11 @@
     <opensearch.version>2.19.6</opensearch.version>
     <pico.version>2.1.1</pico.version>
     <picocli.version>4.7.7</picocli.version>
+    <protobuf.version>4.33.2</protobuf.version>
     <reload4j.version>1.2.27</reload4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <uplot.version>1.6.30</uplot.version>
-    <wire.version>7.2.2</wire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <zstd.version>1.5.7-28</zstd.version>
   </properties>
@@ -279,38 +279,6 @@
           <exclusion>
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-compress</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.squareup.wire</groupId>
-        <artifactId>wire-schema-jvm</artifactId>
-        <version>${wire.version}</version>
-        <exclusions>
-          <!-- 7 MB that only the generator of Java and Kotlin sources needs. -->
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>guava</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.palantir.javapoet</groupId>
-            <artifactId>javapoet</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.squareup</groupId>
-            <artifactId>kotlinpoet-jvm</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <!-- Wire asks for a release that is too old for Okio, and Maven would take it. -->
-      <dependency>
-        <groupId>org.jetbrains.kotlin</groupId>
-        <artifactId>kotlin-stdlib</artifactId>
-        <version>${kotlin.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

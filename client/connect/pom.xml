@@ -22,7 +22,7 @@
       <exclusions>
         <!-- The converter knows Avro only. -->
         <exclusion>
-          <groupId>com.squareup.wire</groupId>
+          <groupId>com.google.protobuf</groupId>
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>

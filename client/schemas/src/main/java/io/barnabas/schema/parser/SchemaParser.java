@@ -3,7 +3,6 @@ package io.barnabas.schema.parser;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaText;
-import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.json.JsonSchema;
 import io.barnabas.schema.protobuf.ProtobufSchema;
@@ -12,8 +11,6 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 public final class SchemaParser {
     /** With its references. The registry keeps each schema in one record, which has at most 1 MiB by default. */
     private static final int MAX_CHARS = 2 << 20;
-    /** The time to link the names of Protobuf grows with the square of the size. This takes a second or two. */
-    private static final int MAX_PROTOBUF_CHARS = 1 << 18;
     /** Parsers and comparisons call themselves for each level. */
     private static final int MAX_DEPTH = 200;
 
@@ -21,15 +18,14 @@ public final class SchemaParser {
 
     /** @throws InvalidSchemaException if the text or one that it uses is not a schema of its type */
     public static ParsedSchema parse(SchemaText text) throws InvalidSchemaException {
-        int maxChars = text.type() == SchemaType.PROTOBUF ? MAX_PROTOBUF_CHARS : MAX_CHARS;
         long chars = text.chars();
         checkDepth(text.text());
         for (String referenced : text.resolved().values()) {
             checkDepth(referenced);
         }
-        if (chars > maxChars) {
+        if (chars > MAX_CHARS) {
             throw new InvalidSchemaException("The schema and its references have " + chars + " characters. At most "
-                    + maxChars + " are allowed");
+                    + MAX_CHARS + " are allowed");
         }
         try {
             return switch (text.type()) {

@@ -1,6 +1,6 @@
 package io.barnabas.schema.protobuf;
 
-/** Names in Protobuf's JSON format. */
+/** Names that Protobuf derives from the name of a field. */
 final class ProtobufNames {
     private ProtobufNames() {}
 
@@ -16,5 +16,10 @@ final class ProtobufNames {
             isAfterUnderscore = c == '_';
         }
         return json.toString();
+    }
+
+    /** The name of the message for the entries of a map. */
+    static String mapEntry(String name) {
+        return json("_" + name) + "Entry";
     }
 }

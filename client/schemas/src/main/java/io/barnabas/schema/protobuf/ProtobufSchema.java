@@ -1,121 +1,119 @@
 package io.barnabas.schema.protobuf;
 
-import com.squareup.wire.schema.ErrorCollector;
-import com.squareup.wire.schema.Linker;
-import com.squareup.wire.schema.Location;
-import com.squareup.wire.schema.MessageType;
-import com.squareup.wire.schema.ProtoFile;
-import com.squareup.wire.schema.Schema;
-import com.squareup.wire.schema.Type;
-import com.squareup.wire.schema.internal.SchemaEncoder;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ProtoParser;
-import com.squareup.wire.schema.internal.parser.TypeElement;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.ExtensionRegistry;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.SchemaEntity;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
-import java.util.HashMap;
+import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A Protobuf schema.
- *
- * @param types all types, also imported ones, with resolved names
+ * A Protobuf schema. It only needs a correct syntax: other registries have stored schemas with unknown types. Such a schema can be
+ * found and compared, but it is refused as a new one, and it decodes no records. Thread-safe.
  */
-public record ProtobufSchema(Schema types, String canonicalText) implements ParsedSchema {
-    /** The path of the schema itself among its imports. */
-    static final String PATH = "schema.proto";
+public final class ProtobufSchema implements ParsedSchema {
+    private static final String PATH = "schema.proto";
+    private static final String INVALID = "Invalid Protobuf schema: ";
 
-    /** Clients in Python send descriptors in this encoding instead of a text. No valid text consists only of these characters. */
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\\s]+");
-    /** Wire writes comments and an empty line first. */
-    private static final String HEADER = "// Proto schema formatted by Wire";
+    private final Linker.File file;
+    /** The imports, and then the file itself. */
+    private final List<FileDescriptorProto> qualifiedFiles;
+
+    private final ExtensionRegistry extensions;
+    private final String canonicalText;
+
+    private ProtobufSchema(SchemaText text) {
+        Linker linker = new Linker();
+        text.resolved().forEach(linker::addReference);
+        file = linker.read(text.resolved().containsKey(PATH) ? "default" : PATH, text.text());
+        qualifiedFiles = Stream.concat(linker.imports().stream(), Stream.of(file))
+                .map(Linker.File::qualified)
+                .toList();
+        extensions = linker.extensions();
+        canonicalText = ProtoPrinter.print(file.written());
+        if (canonicalText.isEmpty()) {
+            throw new IllegalArgumentException("it is empty");
+        }
+    }
 
     /** Reads a text, or a descriptor in Base64, and the files that it imports. */
     public static ProtobufSchema parse(SchemaText text) throws InvalidSchemaException {
         try {
-            Map<String, ProtoFileElement> imports = new HashMap<>();
-            for (Map.Entry<String, String> referenced : text.resolved().entrySet()) {
-                imports.put(referenced.getKey(), element(referenced.getKey(), referenced.getValue()));
-            }
-            ProtoFileElement element = element(PATH, text.text());
-            Schema types = new Linker(new ImportLoader(imports), new ErrorCollector(), true, true)
-                    .link(List.of(ProtoFile.Companion.get(element)));
-            return new ProtobufSchema(types, withoutHeader(element.toSchema()));
+            return new ProtobufSchema(text);
         } catch (RuntimeException e) {
-            // Wire reports mistakes with several types of exceptions.
-            throw new InvalidSchemaException("Invalid Protobuf schema: " + e.getMessage(), e);
+            // Protobuf's library reports a forged descriptor with several types of exceptions.
+            throw new InvalidSchemaException(INVALID + e.getMessage(), e);
         }
     }
 
-    private static ProtoFileElement element(String path, String text) {
-        if (text.isBlank()) {
-            throw new IllegalArgumentException("it is empty");
-        }
-        ProtoFileElement file = BASE64.matcher(text).matches()
-                ? DescriptorReader.read(path, text)
-                : ProtoParser.Companion.parse(Location.get(path), text);
-        throwIfLongName(
-                file.getPackageName() == null ? 0 : file.getPackageName().length(), file.getTypes());
-        return file;
-    }
-
-    private static void throwIfLongName(int outerChars, List<TypeElement> types) {
-        if (outerChars > MAX_NAME_CHARS) {
-            throw new IllegalArgumentException("a full name has more than " + MAX_NAME_CHARS + " characters");
-        }
-        for (TypeElement type : types) {
-            throwIfLongName(outerChars + 1 + type.getName().length(), type.getNestedTypes());
+    @Override
+    public void validateAsNew() throws InvalidSchemaException {
+        throwIfNotLinked();
+        if (file.written().getSyntax().equals("proto3")
+                && hasRequiredField(file.written().getMessageTypeList())) {
+            throw new InvalidSchemaException(INVALID + "proto3 has no required fields");
         }
     }
 
-    private static String withoutHeader(String text) {
-        return text.startsWith(HEADER) ? text.substring(text.indexOf("\n\n") + 2) : text;
+    private static boolean hasRequiredField(List<DescriptorProto> messages) {
+        return messages.stream()
+                .anyMatch(message -> hasRequiredField(message.getNestedTypeList())
+                        || message.getFieldList().stream()
+                                .anyMatch(field -> field.getLabel() == FieldDescriptorProto.Label.LABEL_REQUIRED));
     }
 
-    /** The file itself, without its imports. */
-    ProtoFile file() {
-        return types.protoFile(PATH);
+    private void throwIfNotLinked() throws InvalidSchemaException {
+        if (file.problem() != null) {
+            throw new InvalidSchemaException(INVALID + file.problem());
+        }
     }
 
     /**
      * The message at a position of the file, or null.
      *
      * @param path the position of the outermost message, and then of each message in the one around it
+     * @throws InvalidSchemaException if the schema cannot decode records, for example because it uses an unknown type
      */
-    public MessageType message(List<Integer> path) {
-        List<Type> siblings = file().getTypes();
-        MessageType message = null;
+    public Descriptor message(List<Integer> path) throws InvalidSchemaException {
+        throwIfNotLinked();
+        Descriptor message = null;
+        DescriptorProto written = null;
         for (int index : path) {
-            List<MessageType> messages = siblings.stream()
-                    .filter(MessageType.class::isInstance)
-                    .map(MessageType.class::cast)
+            List<DescriptorProto> siblings =
+                    written == null ? file.written().getMessageTypeList() : written.getNestedTypeList();
+            // Java's clients count the messages of the text. Those in Python and Go also count one for each map<>.
+            List<DescriptorProto> declared = siblings.stream()
+                    .filter(type -> !type.getOptions().getMapEntry())
                     .toList();
-            int position = index < messages.size() ? index : index - mapCount(message);
-            if (position < 0 || position >= messages.size()) {
+            int position = index < declared.size() ? index : index - (siblings.size() - declared.size());
+            if (position < 0 || position >= declared.size()) {
                 return null;
             }
-            message = messages.get(position);
-            siblings = message.getNestedTypes();
+            written = declared.get(position);
+            message = message == null
+                    ? file.linked().findMessageTypeByName(written.getName())
+                    : message.findNestedTypeByName(written.getName());
         }
         return message;
     }
 
-    /** Clients in Python and Go also count the messages that Protobuf generates for the entries of maps, and Java's do not. */
-    private static int mapCount(MessageType message) {
-        return message == null
-                ? 0
-                : (int) message.getFieldsAndOneOfFields().stream()
-                        .filter(field -> field.getType().isMap())
-                        .count();
-    }
-
     /** A {@code FileDescriptorProto} in Base64: what the REST API calls the format {@code serialized}. */
     public String serializedText() {
-        return new SchemaEncoder(types).encode(file()).base64();
+        FileDescriptorProto descriptor = DescriptorForm.encode(file.qualified(), extensions).toBuilder()
+                .setName(file.linked() == null ? PATH : file.linked().getName())
+                .build();
+        return Base64.getEncoder().encodeToString(descriptor.toByteArray());
     }
 
     @Override
@@ -124,7 +122,36 @@ public record ProtobufSchema(Schema types, String canonicalText) implements Pars
     }
 
     @Override
+    public String canonicalText() {
+        return canonicalText;
+    }
+
+    @Override
+    public String normalizedText() {
+        return ProtoPrinter.print(Normalizer.normalize(file.qualified()));
+    }
+
+    @Override
+    public Set<String> topLevelFields() {
+        return file.written().getMessageTypeList().stream()
+                .flatMap(message -> message.getFieldList().stream())
+                .map(FieldDescriptorProto::getName)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    @Override
+    public Map<SchemaEntity, Set<String>> tags() {
+        return ProtobufTags.read(file.qualified());
+    }
+
+    @Override
+    public String withTags(Map<SchemaEntity, Set<String>> toAdd, Map<SchemaEntity, Set<String>> toRemove)
+            throws InvalidSchemaException {
+        return ProtoPrinter.print(ProtobufTags.change(file.written(), toAdd, toRemove));
+    }
+
+    @Override
     public List<String> reasonsAgainstReading(ParsedSchema writer) {
-        return new ProtobufCompatibility(types, ((ProtobufSchema) writer).types(), PATH).reasons();
+        return ProtobufCompatibility.reasons(qualifiedFiles, ((ProtobufSchema) writer).qualifiedFiles);
     }
 }

@@ -4,158 +4,153 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.squareup.wire.Syntax;
-import com.squareup.wire.schema.EnumConstant;
-import com.squareup.wire.schema.EnumType;
-import com.squareup.wire.schema.Field;
-import com.squareup.wire.schema.MessageType;
-import com.squareup.wire.schema.ProtoType;
-import com.squareup.wire.schema.Schema;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Empty;
+import com.google.protobuf.WireFormat;
 
-/** Converts messages to Protobuf's JSON format. Like Confluent's tools, it shows fields that have their default value. */
+/**
+ * Converts messages to Protobuf's JSON format. Like Confluent's tools, it shows fields that have their default value. Unlike
+ * Protobuf's own decoder, it keeps to the limits of a {@link BinaryInput}.
+ */
 final class ProtobufToJson {
-    private static final int VARINT = 0;
-    private static final int FIXED_64 = 1;
-    private static final int LENGTH = 2;
-    private static final int FIXED_32 = 5;
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    /** No field has this number. */
+    private static final int NO_GROUP = -1;
 
-    private final Schema types;
+    private ProtobufToJson() {}
 
-    ProtobufToJson(Schema types) {
-        this.types = types;
+    static JsonNode convert(Descriptor message, BinaryInput input) {
+        return WellKnownTypes.simplify(message.getFullName(), fields(message, input, NO_GROUP));
     }
 
-    JsonNode convert(MessageType message, BinaryInput input) {
+    /** @param group the number of the field whose end tag ends the message */
+    private static ObjectNode fields(Descriptor message, BinaryInput input, int group) {
         input.enter();
-        Map<Integer, Field> byNumber = new HashMap<>();
-        Set<Field> oneOfMembers = new HashSet<>();
-        message.getOneOfs().forEach(oneOf -> oneOfMembers.addAll(oneOf.getFields()));
         ObjectNode object = JSON.objectNode();
-        for (Field field : message.getFieldsAndOneOfFields()) {
+        for (FieldDescriptor field : message.getFields()) {
             input.countValue();
-            byNumber.put(field.getTag(), field);
-            JsonNode absent = oneOfMembers.contains(field) ? null : absent(message, field, input);
-            if (absent != null) {
-                object.set(input.countName(field.getJsonName()), absent);
+            if (field.isRepeated() || !field.hasPresence()) {
+                object.set(input.countName(field.getJsonName()), absent(field, input));
             }
         }
-        while (input.hasMore()) {
-            long tag = input.readVarint();
-            Field field = byNumber.get((int) (tag >>> 3));
-            int wireType = (int) (tag & 7);
+        for (int tag = nextTag(input, group); tag != 0; tag = nextTag(input, group)) {
+            FieldDescriptor field = message.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
             if (field == null) {
-                skip(wireType, input);
+                skip(tag, input);
             } else {
-                read(field, wireType, input, object);
+                read(field, WireFormat.getTagWireType(tag), input, object);
             }
         }
         input.leave();
-        return WellKnownTypes.simplify(message.getType(), object);
+        return object;
     }
 
-    /** The value to show for a field that the record lacks, or null to omit the field. */
-    private JsonNode absent(MessageType message, Field field, BinaryInput input) {
-        ProtoType type = field.getType();
-        if (type.isMap()) {
-            return JSON.objectNode();
+    /** 0 at the end of the message or group. */
+    private static int nextTag(BinaryInput input, int group) {
+        if (group == NO_GROUP && !input.hasMore()) {
+            return 0;
         }
+        int tag = (int) input.readVarint();
+        if (tag == 0) {
+            throw new RecordFormatException(
+                    "A field has the number 0. The record may not have been written with this schema");
+        }
+        boolean isEnd = WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_END_GROUP
+                && WireFormat.getTagFieldNumber(tag) == group;
+        return isEnd ? 0 : tag;
+    }
+
+    /** The value of a field that the record lacks. */
+    private static JsonNode absent(FieldDescriptor field, BinaryInput input) {
         if (field.isRepeated()) {
-            return JSON.arrayNode();
+            return isMap(field) ? JSON.objectNode() : JSON.arrayNode();
         }
-        if (message.getSyntax() == Syntax.PROTO_2 || field.getLabel() == Field.Label.OPTIONAL) {
-            return null;
-        }
-        if (types.getType(type) instanceof EnumType enumeration) {
-            return constant(enumeration, 0, input);
-        }
-        return type.isScalar() ? ProtobufScalars.absent(type) : null;
+        return switch (field.getJavaType()) {
+            case MESSAGE -> JSON.objectNode();
+            case ENUM -> constant(field, 0, input);
+            default -> ProtobufScalars.absent(field.getType());
+        };
     }
 
-    private static JsonNode constant(EnumType type, int number, BinaryInput input) {
-        EnumConstant constant = type.constant(number);
+    /** A text can call any message an entry of a map. */
+    private static boolean isMap(FieldDescriptor field) {
+        return field.isMapField()
+                && field.getMessageType().findFieldByNumber(1) != null
+                && field.getMessageType().findFieldByNumber(2) != null;
+    }
+
+    private static JsonNode constant(FieldDescriptor field, int number, BinaryInput input) {
+        EnumValueDescriptor constant = field.getEnumType().findValueByNumber(number);
         return constant == null ? JSON.numberNode(number) : JSON.textNode(input.countName(constant.getName()));
     }
 
-    private void read(Field field, int wireType, BinaryInput input, ObjectNode object) {
+    private static void read(FieldDescriptor field, int wireType, BinaryInput input, ObjectNode object) {
         String name = field.getJsonName();
         if (!object.has(name)) {
             input.countName(name);
         }
-        ProtoType type = field.getType();
-        if (type.isMap()) {
-            readEntry(type, input.slice(input.readVarint()), object.withObjectProperty(name));
-        } else if (!field.isRepeated()) {
-            object.set(name, value(type, wireType, input));
+        if (!field.isRepeated()) {
+            object.set(name, value(field, wireType, input));
+        } else if (isMap(field)) {
+            checkEncoding(field, wireType);
+            readEntry(
+                    field.getMessageType(),
+                    input.slice(input.readVarint()),
+                    object.get(name) instanceof ObjectNode map ? map : object.putObject(name));
         } else {
-            ArrayNode values = object.withArrayProperty(name);
-            if (wireType == LENGTH && ProtobufScalars.wireType(encoding(type)) != LENGTH) {
+            // Two fields can have the same name in JSON, and different types.
+            ArrayNode values = object.get(name) instanceof ArrayNode array ? array : object.putArray(name);
+            if (wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED && field.isPackable()) {
                 BinaryInput packed = input.slice(input.readVarint());
                 while (packed.hasMore()) {
-                    values.add(value(type, ProtobufScalars.wireType(encoding(type)), packed));
+                    values.add(value(field, field.getLiteType().getWireType(), packed));
                 }
             } else {
-                values.add(value(type, wireType, input));
+                values.add(value(field, wireType, input));
             }
         }
     }
 
-    private void readEntry(ProtoType map, BinaryInput entry, ObjectNode object) {
-        entry.countValue();
-        JsonNode key = ProtobufScalars.absent(map.getKeyType());
-        JsonNode value = null;
-        while (entry.hasMore()) {
-            long tag = entry.readVarint();
-            int wireType = (int) (tag & 7);
-            switch ((int) (tag >>> 3)) {
-                case 1 -> key = value(map.getKeyType(), wireType, entry);
-                case 2 -> value = value(map.getValueType(), wireType, entry);
-                default -> skip(wireType, entry);
-            }
-        }
-        ProtoType type = map.getValueType();
-        if (value == null) {
-            value = types.getType(type) instanceof EnumType enumeration
-                    ? constant(enumeration, 0, entry)
-                    : type.isScalar() ? ProtobufScalars.absent(type) : JSON.objectNode();
-        }
-        object.set(key.asText(), value);
+    private static void readEntry(Descriptor type, BinaryInput input, ObjectNode map) {
+        ObjectNode entry = fields(type, input, NO_GROUP);
+        FieldDescriptor key = type.findFieldByNumber(1);
+        FieldDescriptor value = type.findFieldByNumber(2);
+        map.set(valueOrDefault(entry, key, input).asText(), valueOrDefault(entry, value, input));
     }
 
-    /** Enums are encoded as numbers, and messages as bytes. */
-    private ProtoType encoding(ProtoType type) {
-        if (type.isScalar()) {
-            return type;
-        }
-        return types.getType(type) instanceof EnumType ? ProtoType.INT32 : ProtoType.BYTES;
+    private static JsonNode valueOrDefault(ObjectNode entry, FieldDescriptor field, BinaryInput input) {
+        return entry.has(field.getJsonName()) ? entry.get(field.getJsonName()) : absent(field, input);
     }
 
-    private JsonNode value(ProtoType type, int wireType, BinaryInput input) {
+    private static JsonNode value(FieldDescriptor field, int wireType, BinaryInput input) {
         input.countValue();
-        ProtoType encoding = encoding(type);
-        if (wireType != ProtobufScalars.wireType(encoding)) {
-            throw new RecordFormatException(
-                    "A value is not encoded as " + type + ". The record may not have been written with this schema");
-        }
-        if (types.getType(type) instanceof MessageType message) {
-            return convert(message, input.slice(input.readVarint()));
-        }
-        if (types.getType(type) instanceof EnumType enumeration) {
-            return constant(enumeration, (int) input.readVarint(), input);
-        }
-        return ProtobufScalars.read(type, input);
+        checkEncoding(field, wireType);
+        return switch (field.getType()) {
+            case MESSAGE -> convert(field.getMessageType(), input.slice(input.readVarint()));
+            case GROUP -> fields(field.getMessageType(), input, field.getNumber());
+            case ENUM -> constant(field, (int) input.readVarint(), input);
+            default -> ProtobufScalars.read(field.getType(), input);
+        };
     }
 
-    private static void skip(int wireType, BinaryInput input) {
+    private static void checkEncoding(FieldDescriptor field, int wireType) {
+        if (wireType != field.getLiteType().getWireType()) {
+            throw new RecordFormatException("The field " + field.getName() + " is not encoded as " + field.getType()
+                    + ". The record may not have been written with this schema");
+        }
+    }
+
+    private static void skip(int tag, BinaryInput input) {
+        int wireType = WireFormat.getTagWireType(tag);
         switch (wireType) {
-            case VARINT -> input.readVarint();
-            case FIXED_64 -> input.readFixed64();
-            case LENGTH -> input.slice(input.readVarint());
-            case FIXED_32 -> input.readFixed32();
+            case WireFormat.WIRETYPE_VARINT -> input.readVarint();
+            case WireFormat.WIRETYPE_FIXED64 -> input.readFixed64();
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> input.slice(input.readVarint());
+            case WireFormat.WIRETYPE_FIXED32 -> input.readFixed32();
+            case WireFormat.WIRETYPE_START_GROUP ->
+                fields(Empty.getDescriptor(), input, WireFormat.getTagFieldNumber(tag));
             default -> throw new RecordFormatException("The record has the unsupported encoding " + wireType);
         }
     }

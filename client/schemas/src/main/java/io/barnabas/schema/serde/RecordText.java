@@ -1,6 +1,6 @@
 package io.barnabas.schema.serde;
 
-import com.squareup.wire.schema.MessageType;
+import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
@@ -93,10 +93,15 @@ public final class RecordText {
             input.countValue();
             path.add((int) input.readZigZag());
         }
-        MessageType message = schema.message(path.isEmpty() ? List.of(0) : path);
+        Descriptor message;
+        try {
+            message = schema.message(path.isEmpty() ? List.of(0) : path);
+        } catch (InvalidSchemaException e) {
+            throw new RecordFormatException("The schema of the record cannot be used. " + e.getMessage(), e);
+        }
         if (message == null) {
             throw new RecordFormatException("The schema has no message at the position " + path);
         }
-        return new ProtobufToJson(schema.types()).convert(message, input).toString();
+        return ProtobufToJson.convert(message, input).toString();
     }
 }

@@ -3,7 +3,6 @@ package io.barnabas.schema.serde;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.squareup.wire.schema.ProtoType;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,25 +15,37 @@ final class WellKnownTypes {
     private WellKnownTypes() {}
 
     /** The form of a message in JSON. Most messages stay as they are. */
-    static JsonNode simplify(ProtoType type, ObjectNode message) {
-        if (type.isWrapper()) {
-            return message.get("value");
-        }
-        return switch (type.toString()) {
-            case "google.protobuf.Timestamp" -> timestamp(message);
-            case "google.protobuf.Duration" -> duration(message);
-            case "google.protobuf.Struct" -> message.get("fields");
-            case "google.protobuf.ListValue" -> message.get("values");
-            case "google.protobuf.Value" -> value(message);
+    static JsonNode simplify(String type, ObjectNode message) {
+        String prefix = "google.protobuf.";
+        return switch (type.startsWith(prefix) ? type.substring(prefix.length()) : "") {
+            case "DoubleValue",
+                    "FloatValue",
+                    "Int64Value",
+                    "UInt64Value",
+                    "Int32Value",
+                    "UInt32Value",
+                    "BoolValue",
+                    "StringValue",
+                    "BytesValue" -> member(message, "value");
+            case "Timestamp" -> timestamp(message);
+            case "Duration" -> duration(message);
+            case "Struct" -> member(message, "fields");
+            case "ListValue" -> member(message, "values");
+            case "Value" -> value(message);
             default -> message;
         };
+    }
+
+    /** A schema can declare its own message of such a name, with other fields. */
+    private static JsonNode member(ObjectNode message, String name) {
+        return message.has(name) ? message.get(name) : message;
     }
 
     private static JsonNode timestamp(ObjectNode message) {
         try {
             return JSON.textNode(Instant.ofEpochSecond(
-                            message.get("seconds").asLong(),
-                            message.get("nanos").asLong())
+                            message.path("seconds").asLong(),
+                            message.path("nanos").asLong())
                     .toString());
         } catch (DateTimeException e) {
             // Beyond the year 1,000,000,000.
@@ -44,8 +55,8 @@ final class WellKnownTypes {
 
     private static JsonNode duration(ObjectNode message) {
         // A schema can declare its own Duration, with a text such as 1e999999999 as its seconds.
-        BigDecimal seconds = BigDecimal.valueOf(message.get("seconds").asLong())
-                .add(BigDecimal.valueOf(message.get("nanos").asLong(), NANO_DIGITS))
+        BigDecimal seconds = BigDecimal.valueOf(message.path("seconds").asLong())
+                .add(BigDecimal.valueOf(message.path("nanos").asLong(), NANO_DIGITS))
                 .stripTrailingZeros();
         // 0, 3, 6 or 9 digits after the point.
         int digits = Math.max(0, (seconds.scale() + 2) / 3 * 3);

@@ -7,6 +7,8 @@ import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,11 +43,19 @@ class ProtobufCompatibilityTest {
                 "oneof x { int32 a = 1; }   | int32 a = 1;",
                 "oneof x { int32 a = 1; int32 b = 2; } | oneof x { int32 a = 1; }",
                 "M a = 1;                   | M a = 1;",
-                "package n; message M { int32 a = 1; } | package o; message M { int32 a = 1; }",
-                "package n; message A { } message M { } | package o; message M { }",
-                "optional int32 a = 1; optional int32 b = 2; | required int32 a = 1; optional int32 b = 2;"
+                "package n; message A { } message M { } | package n; message M { }",
+                "package n; message M { .n.M m = 1; } | package n; message M { M m = 1; }",
+                "optional string a = 1;     | required string a = 1;",
+                "repeated int32 a = 1;      | int32 a = 1;",
+                "int32 a = 1;               | repeated int32 a = 1;",
+                "int32 b = 2;               | reserved 1 to 3; int32 c = 4;",
+                "int32 k = 1;               | int32 k = 1; oneof x { int32 a = 2; int32 b = 3; }",
+                "oneof y { int32 a = 1; int32 b = 2; } | oneof x { int32 a = 1; int32 b = 2; }",
+                "F a = 1; enum F { X = 0; } | E a = 1; enum E { X = 0; }",
+                "int32 k = 2;               | map<string, int32> a = 1;",
+                "map<string, int64> b = 1;  | repeated AEntry a = 1; message AEntry { option map_entry = true; string key = 1; int32 value = 2; }"
             })
-    void shouldAcceptChangesThatKeepTheEncoding(String reader, String writer) throws InvalidSchemaException {
+    void shouldAcceptWhatConfluentAccepts(String reader, String writer) throws InvalidSchemaException {
         assertEquals(List.of(), reasons(reader, writer));
     }
 
@@ -57,22 +67,41 @@ class ProtobufCompatibilityTest {
                 "sint32 a = 1;   | int32 a = 1;        | has the type sint32",
                 "double a = 1;   | float a = 1;        | has the type double",
                 "N a = 1; message N { string s = 1; } | N a = 1; message N { int32 s = 1; } | field 1 's' of M.N",
-                "N a = 1; message N { string s = 1; } | O a = 1; message O { int32 s = 1; } | field 1 's' of M.N",
+                "N a = 1; message N { string s = 1; } | O a = 1; message O { int32 s = 1; } | the message M.O is missing",
+                "N a = 1; message N {} message O {} | O a = 1; message N {} message O {} | has the type .M.N",
+                "package n; message M { } | package o; message M { } | the package is 'n'",
                 "map<string, int32> a = 1; | map<string, string> a = 1; | has the type int32",
-                "map<string, int32> a = 1; | string a = 1; | has the type map<string, int32>",
-                "repeated int32 a = 1; | int32 a = 1; | is repeated, unlike in the records",
-                "int32 a = 1;    | repeated int32 a = 1; | is not repeated, unlike in the records",
-                "int32 b = 2;    | reserved 1 to 3; int32 c = 4; | uses a reserved number",
+                "map<string, int32> a = 1; | string a = 1; | is a map",
+                "repeated int32 a = 1; | optional int32 a = 1; | is repeated, unlike in the records",
+                "optional int32 a = 1; | repeated int32 a = 1; | is optional, unlike in the records",
+                "optional int32 b = 2; | required int32 a = 1; | is required in the records, but was removed",
+                "oneof x { int32 a = 1; } int32 b = 2; | oneof x { int32 a = 1; int32 b = 2; } | was removed from the oneof",
                 "oneof x { int32 a = 1; } | oneof x { int32 a = 1; int32 b = 2; } | was removed from the oneof 'x'",
                 "oneof x { int32 a = 1; int32 b = 2; } | int32 a = 1; int32 b = 2; | combines existing fields",
                 "oneof x { int32 a = 1; int32 b = 2; } | oneof x { int32 a = 1; } int32 b = 2; | combines existing"
                         + " fields",
                 "required int32 a = 1; | optional int32 b = 2; | is required, but records may lack it",
-                "package n; message A { } | package n; message M { } | the message M is missing"
+                "package n; message A { } | package n; message M { } | the message n.M is missing"
             })
     void shouldExplainOtherChanges(String reader, String writer, String reason) throws InvalidSchemaException {
         List<String> reasons = reasons(reader, writer);
 
         assertTrue(reasons.size() > 0 && reasons.get(0).contains(reason), reasons.toString());
+    }
+
+    @Test
+    void shouldCompareTheMessagesOfReferences() throws InvalidSchemaException {
+        assertEquals(List.of(), using("int64").reasonsAgainstReading(using("int32")));
+        assertEquals(
+                List.of("field 1 'v' of Other has the type string, but the records have int32"),
+                using("string").reasonsAgainstReading(using("int32")));
+    }
+
+    private static ProtobufSchema using(String type) throws InvalidSchemaException {
+        return ProtobufSchema.parse(new SchemaText(
+                SchemaType.PROTOBUF,
+                "import 'o.proto'; message M { optional Other o = 1; }",
+                List.of(),
+                Map.of("o.proto", "message Other { optional " + type + " v = 1; }")));
     }
 }

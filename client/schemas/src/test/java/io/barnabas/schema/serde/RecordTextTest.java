@@ -98,6 +98,27 @@ class RecordTextTest {
     }
 
     @Test
+    void shouldShowGroupsAndBuiltInTypes() {
+        SchemaText schema = SchemaText.of(
+                SchemaType.PROTOBUF,
+                """
+                import "google/type/date.proto"; import "confluent/type/decimal.proto";
+                message M {
+                  repeated group Line = 1 { optional int32 n = 1; }
+                  optional google.type.Date day = 2;
+                  optional confluent.type.Decimal sum = 3;
+                }""");
+        // The second group has the unknown number 9.
+        byte[] data = HexFormat.of().parseHex("00" + "0b08070c" + "4b08014c" + "12021005" + "1a050a01641802");
+
+        assertEquals(
+                "{'line':[{'n':7}],'day':{'year':0,'month':5,'day':0},'sum':{'value':'ZA==','precision':0,'scale':2}}",
+                json(schema, data).replace('"', '\''));
+        assertThrows(
+                RecordFormatException.class, () -> json(schema, HexFormat.of().parseHex("000b0807")));
+    }
+
+    @Test
     void shouldNotTrustRecords() {
         assertThrows(RecordFormatException.class, () -> protobuf("02 02 0a 7f"));
         assertThrows(RecordFormatException.class, () -> protobuf("02 02 08 01"));

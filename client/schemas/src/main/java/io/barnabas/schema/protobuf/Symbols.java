@@ -1,0 +1,117 @@
+package io.barnabas.schema.protobuf;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
+import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import com.google.protobuf.Message;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The full names that a schema and its imports declare. Resolves names by Protobuf's rule: from the innermost scope outwards. */
+final class Symbols {
+    /** A part takes ten characters of text, but about a kilobyte of memory. */
+    private static final int MAX_PARTS = 150_000;
+    /** Each declaration repeats the name of its scope in memory. Ordinary schemas of the largest size need a third of this. */
+    private static final int MAX_SCOPE_CHARS = 16 << 20;
+
+    private final Map<String, FieldDescriptorProto.Type> types = new HashMap<>();
+    private final Set<String> extensions = new HashSet<>();
+    private long parts;
+    private long scopeChars;
+
+    void declare(FileDescriptorProto file) {
+        Declarations.edit(file, (scope, declaration) -> {
+            count(scope, Declarations.writtenOptions(declaration));
+            if (declaration instanceof DescriptorProto.Builder message) {
+                types.put(scope + "." + message.getName(), FieldDescriptorProto.Type.TYPE_MESSAGE);
+            } else if (declaration instanceof EnumDescriptorProto.Builder type) {
+                types.put(scope + "." + type.getName(), FieldDescriptorProto.Type.TYPE_ENUM);
+            } else if (declaration instanceof FieldDescriptorProto.Builder field && field.hasExtendee()) {
+                extensions.add(Declarations.fullName(scope, field.getName()));
+                Declarations.checkLength(
+                        "the name of an extended message", field.getExtendee().length());
+            }
+        });
+    }
+
+    private void count(String scope, List<UninterpretedOption> options) {
+        parts++;
+        for (UninterpretedOption option : options) {
+            parts += OptionValue.path(option).length
+                    + option.getAggregateValue().chars().filter(c -> c == '{').count();
+        }
+        if (parts > MAX_PARTS) {
+            throw new IllegalArgumentException("it has more than " + MAX_PARTS + " declarations and options");
+        }
+        scopeChars += (1L + options.size()) * scope.length();
+        if (scopeChars > MAX_SCOPE_CHARS) {
+            throw new IllegalArgumentException(
+                    "its full names have more than " + MAX_SCOPE_CHARS + " characters together");
+        }
+    }
+
+    /** A copy with the full names of types and options. Unknown names stay as they are. */
+    FileDescriptorProto qualify(FileDescriptorProto file) {
+        return Declarations.edit(file, (scope, declaration) -> {
+            if (declaration instanceof FieldDescriptorProto.Builder field) {
+                qualifyField(scope, field);
+            } else if (declaration instanceof MethodDescriptorProto.Builder method) {
+                method.setInputType(resolve(scope, method.getInputType(), types::containsKey));
+                method.setOutputType(resolve(scope, method.getOutputType(), types::containsKey));
+            }
+            qualifyOptions(scope, declaration);
+        });
+    }
+
+    private void qualifyField(String scope, FieldDescriptorProto.Builder field) {
+        if (field.hasExtendee()) {
+            field.setExtendee(resolve(scope, field.getExtendee(), types::containsKey));
+        }
+        if (field.hasTypeName()) {
+            field.setTypeName(resolve(scope, field.getTypeName(), types::containsKey));
+            if (!field.hasType()) {
+                field.setType(types.getOrDefault(field.getTypeName(), FieldDescriptorProto.Type.TYPE_MESSAGE));
+            }
+        }
+    }
+
+    private void qualifyOptions(String scope, Message.Builder declaration) {
+        List<UninterpretedOption> options = Declarations.writtenOptions(declaration);
+        if (!options.isEmpty()) {
+            Declarations.setWrittenOptions(
+                    declaration,
+                    options.stream().map(option -> qualifyOption(scope, option)).toList());
+        }
+    }
+
+    private UninterpretedOption qualifyOption(String scope, UninterpretedOption option) {
+        String name = OptionValue.name(option);
+        if (!name.startsWith("(")) {
+            return option;
+        }
+        int end = name.indexOf(')');
+        String full = resolve(scope, name.substring(1, end), extensions::contains);
+        UninterpretedOption.Builder qualified = option.toBuilder();
+        qualified
+                .getNameBuilder(0)
+                .setNamePart("(" + full.substring(full.startsWith(".") ? 1 : 0) + name.substring(end));
+        return qualified.build();
+    }
+
+    private static String resolve(String scope, String name, Predicate<String> isDeclared) {
+        for (int end = scope.length(); end >= 0 && !name.startsWith("."); end = scope.lastIndexOf('.', end - 1)) {
+            String candidate = scope.substring(0, end) + "." + name;
+            if (isDeclared.test(candidate)) {
+                return candidate;
+            }
+        }
+        return name;
+    }
+}
