@@ -28,8 +28,8 @@ final class Linker {
     /** Clients in Python send descriptors in this encoding instead of a text. No valid text consists only of these characters. */
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\\s]+");
     /** Serializers do not register these files, because Confluent's registry has them. They are resources of ours. */
-    private static final Pattern BUILT_IN = Pattern.compile(
-            "(google/protobuf|google/protobuf/compiler|google/type|confluent|confluent/type)/\\w+\\.proto");
+    private static final Pattern BUILT_IN =
+            Pattern.compile("(google/protobuf|google/type|confluent|confluent/types?)/\\w+\\.proto");
 
     private static final Map<String, FileDescriptorProto> PARSED_BUILT_INS = new ConcurrentHashMap<>();
     /** Options can only be encoded if they extend the library's own copy of this file. */

@@ -157,6 +157,8 @@ class ProtobufSchemaTest {
                 "import 'google/protobuf/api.proto'; message M { optional google.protobuf.Api v = 1; }",
                 "import 'google/type/color.proto'; message M { optional google.type.Color v = 1; }",
                 "import 'confluent/type/decimal.proto'; message M { optional confluent.type.Decimal v = 1; }",
+                "import 'confluent/types/decimal.proto'; message M { optional confluent.type.Decimal v = 1; }",
+                "import 'confluent/type/variant.proto'; message M { optional confluent.type.Variant v = 1; }",
                 "import public 'unknown.proto'; import '/etc/passwd'; message M { }",
                 "message M { optional string s = 1 [(validate.rules).string.pattern = '\\d+', (a) = { [b.c] { d: [1, -2] } }]; }",
                 "message M { optional string s = 1 [deprecated = 7]; }",
