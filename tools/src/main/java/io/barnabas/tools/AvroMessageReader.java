@@ -3,6 +3,7 @@ package io.barnabas.tools;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.record.Header;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaReference;
@@ -11,7 +12,6 @@ import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
-import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.AvroJson;
 import io.barnabas.schema.serde.AvroSubjects;
 import io.barnabas.schema.serde.RecordFormatException;
@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class AvroMessageReader implements MessageReader {
     /** Encodes the text of a key or a value. */
     @FunctionalInterface
     private interface Encoder {
-        byte[] encode(String topic, byte[] text);
+        byte[] encode(String topic, byte[] text, List<Header> headers);
     }
 
     /**
@@ -54,7 +55,7 @@ final class AvroMessageReader implements MessageReader {
         try {
             registry = new SchemaRegistryClient(withDefaultRegistry(settings));
             boolean hasKeys = settings.getOrDefault("parse.key", "false").trim().equalsIgnoreCase("true");
-            keys = hasKeys ? encoder("key") : (topic, text) -> text;
+            keys = hasKeys ? encoder("key") : (topic, text, headers) -> text;
             values = encoder("value");
         } catch (InvalidSchemaException | IllegalArgumentException | SchemaRegistryException e) {
             throw ToolException.invalidConfiguration(e.getMessage());
@@ -75,7 +76,7 @@ final class AvroMessageReader implements MessageReader {
                 throw new IllegalArgumentException(
                         part + ".serializer=" + serializer + " is not supported: use StringSerializer or a schema");
             }
-            return (topic, text) -> text;
+            return (topic, text, headers) -> text;
         }
         String id = settings.get(part + ".schema.id");
         SchemaText text = id == null ? schema(part) : registry.byId(SchemaId.of(Integer.parseInt(id.trim())));
@@ -84,16 +85,17 @@ final class AvroMessageReader implements MessageReader {
         }
         AvroSchema schema = AvroSchema.parse(text);
         SubjectNames names = SubjectNames.named(settings.get(part + ".subject.name.strategy"));
-        AvroSubjects subjects = new AvroSubjects(registry, settings);
+        AvroSubjects subjects = new AvroSubjects(registry, settings, part.equals("key"));
         Map<String, AvroSubjects.Target> targets = new HashMap<>();
-        return (topic, line) -> {
+        return (topic, line, headers) -> {
             byte[] value = AvroJson.fromJson(schema.schema(), new String(line, StandardCharsets.UTF_8));
-            if (id != null) {
-                return AvroFraming.wrap(Integer.parseInt(id.trim()), schema.schema(), value);
-            }
             String subject = names.subject(topic, part.equals("key"), schema.schema());
-            return targets.computeIfAbsent(subject, name -> subjects.target(name, text, schema.schema()))
-                    .wrap(value);
+            AvroSubjects.Target target = targets.computeIfAbsent(
+                    subject,
+                    name -> id == null
+                            ? subjects.target(name, text, schema.schema())
+                            : subjects.target(name, Integer.parseInt(id.trim()), schema.schema()));
+            return target.wrap(value, (name, guid) -> headers.add(new Header(name, guid)));
         };
     }
 
@@ -133,18 +135,15 @@ final class AvroMessageReader implements MessageReader {
         if (line == null) {
             return null;
         }
-        return new ProducerRecord<>(
-                line.topic(),
-                null,
-                null,
-                encode(keys, "key", line.topic(), line.key()),
-                encode(values, "value", line.topic(), line.value()),
-                line.headers());
+        List<Header> headers = new ArrayList<>(line.headers());
+        byte[] key = encode(keys, "key", line.topic(), line.key(), headers);
+        byte[] value = encode(values, "value", line.topic(), line.value(), headers);
+        return new ProducerRecord<>(line.topic(), null, null, key, value, headers);
     }
 
-    private byte[] encode(Encoder encoder, String part, String topic, byte[] text) {
+    private byte[] encode(Encoder encoder, String part, String topic, byte[] text, List<Header> headers) {
         try {
-            return text == null ? null : encoder.encode(topic, text);
+            return text == null ? null : encoder.encode(topic, text, headers);
         } catch (RecordFormatException e) {
             throw new ToolException(
                     SERIALIZATION_EXCEPTION,

@@ -60,7 +60,7 @@ public final class AvroConverter implements Converter {
         try {
             subjectNames = SubjectNames.named(strategy == null ? null : strategy.toString());
             registry = new SchemaRegistryClient(settings);
-            subjects = new AvroSubjects(registry, settings);
+            subjects = new AvroSubjects(registry, settings, isKey);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());
         }
@@ -84,7 +84,9 @@ public final class AvroConverter implements Converter {
             BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
             new AvroWriter(encoder).write(known, writer.schema(), value);
             encoder.flush();
-            return writer.target().wrap(bytes.toByteArray());
+            return writer.target().wrap(bytes.toByteArray(), (name, guid) -> {
+                throw new DataException("The converter cannot write the header " + name);
+            });
         } catch (SchemaRegistryException e) {
             throw failure("The schema of a record for topic " + topic + " cannot be registered", e);
         } catch (ClassCastException | RecordFormatException e) {

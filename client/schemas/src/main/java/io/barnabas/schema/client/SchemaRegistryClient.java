@@ -17,7 +17,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +32,7 @@ public final class SchemaRegistryClient {
     private static final int CACHED_CHARS = 16 << 20;
 
     private final RegistryConnection connection;
+    private final boolean normalizes;
     private final BoundedCache<SchemaId, SchemaText> byId =
             new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, SchemaText::chars);
     private final BoundedCache<SubjectSchema, Integer> ids = new BoundedCache<>(CACHED_SCHEMAS);
@@ -44,8 +47,8 @@ public final class SchemaRegistryClient {
     public record RegisteredSchema(int id, int version, SchemaText schema) {}
 
     /**
-     * @param settings {@code schema.registry.url}, {@code basic.auth.*}, {@code bearer.auth.token} and {@code
-     *     schema.registry.ssl.*}; others are ignored
+     * @param settings {@code schema.registry.url}, {@code basic.auth.*}, {@code bearer.auth.token}, {@code
+     *     schema.registry.ssl.*} and {@code normalize.schemas}; others are ignored
      * @throws IllegalArgumentException if a setting is missing or wrong
      */
     public SchemaRegistryClient(Map<String, ?> settings) {
@@ -60,6 +63,8 @@ public final class SchemaRegistryClient {
      */
     public SchemaRegistryClient(Map<String, ?> settings, Duration patience, Consumer<String> notices) {
         connection = new RegistryConnection(new RegistrySettings(settings), patience, notices);
+        normalizes = Boolean.parseBoolean(
+                String.valueOf(settings.get("normalize.schemas")).trim());
     }
 
     /** Adds the schema to the subject unless it has it already. Returns the schema's id. */
@@ -78,7 +83,10 @@ public final class SchemaRegistryClient {
         if (known != null) {
             return known;
         }
-        int id = connection.request(path, json(schema)).path("id").asInt();
+        int id = connection
+                .request(normalizes ? path + "?normalize=true" : path, json(schema))
+                .path("id")
+                .asInt();
         ids.put(key, id);
         return id;
     }
@@ -113,9 +121,35 @@ public final class SchemaRegistryClient {
         return known;
     }
 
+    /** The schema with this id in the context of a subject. It is not remembered. */
+    public SchemaText byId(int id, String subject) {
+        return schema(requestById(id, subject));
+    }
+
+    /** The GUID of the schema with this id in the context of a subject. Empty if the registry is too old to have GUIDs. */
+    public Optional<UUID> guid(int id, String subject) {
+        return Optional.ofNullable(requestById(id, subject).path("guid").textValue())
+                .map(UUID::fromString);
+    }
+
+    private JsonNode requestById(int id, String subject) {
+        return connection.request("/schemas/ids/" + id + "?subject=" + encode(subject), null);
+    }
+
     /** The newest version of a subject. It can change and is not remembered. */
     public RegisteredSchema latest(String subject) {
-        JsonNode answer = connection.request("/subjects/" + encode(subject) + "/versions/latest", null);
+        return version("/subjects/" + encode(subject) + "/versions/latest");
+    }
+
+    /** The newest version of a subject whose metadata has all these properties, even if it is deleted softly. */
+    public RegisteredSchema latest(String subject, Map<String, String> metadata) {
+        StringBuilder path = new StringBuilder("/subjects/" + encode(subject) + "/metadata?deleted=true");
+        metadata.forEach((key, value) -> path.append("&key=" + encode(key) + "&value=" + encode(value)));
+        return version(path.toString());
+    }
+
+    private RegisteredSchema version(String path) {
+        JsonNode answer = connection.request(path, null);
         return new RegisteredSchema(
                 answer.path("id").asInt(), answer.path("version").asInt(), schema(answer));
     }

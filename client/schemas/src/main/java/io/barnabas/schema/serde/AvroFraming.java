@@ -15,11 +15,16 @@ public final class AvroFraming {
 
     /** The key or value of a record for a value in Avro's encoding. */
     public static byte[] wrap(int schemaId, Schema schema, byte[] encoded) {
+        return SchemaPrefix.prepend(schemaId, payload(schema, encoded));
+    }
+
+    /** The same without the prefix. */
+    static byte[] payload(Schema schema, byte[] encoded) {
         if (schema.getType() != Schema.Type.BYTES) {
-            return SchemaPrefix.prepend(schemaId, encoded);
+            return encoded;
         }
         BinaryInput input = new BinaryInput(encoded, 0);
-        return SchemaPrefix.prepend(schemaId, input.readBytes(input.readZigZag()));
+        return input.readBytes(input.readZigZag());
     }
 
     /** Avro's encoding of a key or value that has a prefix. */

@@ -1,6 +1,7 @@
 package io.barnabas.schema.serde;
 
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
@@ -9,8 +10,10 @@ import io.barnabas.schema.client.SchemaRegistryClient.RegisteredSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
@@ -21,32 +24,93 @@ import org.apache.avro.io.DatumWriter;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 
-/** Chooses the version of a subject with which Avro values are written, by the settings of Confluent's serializers. */
+/**
+ * Chooses the version of a subject with which Avro keys or values are written, and where records name it. The settings are those
+ * of Confluent's serializers.
+ */
 public final class AvroSubjects {
+    private static final String ID_SERIALIZERS = "io.confluent.kafka.serializers.schema.id.";
+    private static final String IN_PREFIX = ID_SERIALIZERS + "PrefixSchemaIdSerializer";
+    private static final String IN_HEADER = ID_SERIALIZERS + "HeaderSchemaIdSerializer";
+
     private final SchemaRegistryClient registry;
     private final boolean registers;
+    /** Negative if none is configured. */
+    private final int fixedId;
+
+    private final Map<String, String> metadata;
     private final boolean usesLatest;
     private final boolean isStrict;
+    /** Null if the id is written in front of the data. */
+    private final String header;
 
     /** Turns values in Avro's encoding into keys or values of records. */
     @FunctionalInterface
     public interface Target {
-        /** @throws RecordFormatException if the value does not fit the chosen version */
-        byte[] wrap(byte[] encoded);
+        /**
+         * @param headers adds a header to the record. It is called only if the GUID is configured to be in a header
+         * @throws RecordFormatException if the value does not fit the chosen version
+         */
+        byte[] wrap(byte[] encoded, BiConsumer<String, byte[]> headers);
     }
 
-    /** @param settings {@code auto.register.schemas}, {@code use.latest.version} and {@code latest.compatibility.strict} */
-    public AvroSubjects(SchemaRegistryClient registry, Map<String, ?> settings) {
+    /**
+     * @param settings the first of these that is set chooses the version: {@code auto.register.schemas} (true by default), {@code
+     *     use.schema.id}, {@code use.latest.with.metadata}, {@code use.latest.version}. Also {@code id.compatibility.strict},
+     *     {@code latest.compatibility.strict}, and {@code key.} or {@code value.schema.id.serializer}
+     * @throws IllegalArgumentException if a setting is wrong
+     */
+    public AvroSubjects(SchemaRegistryClient registry, Map<String, ?> settings, boolean isKey) {
         this.registry = registry;
         // The console producer also has the shorter name.
         registers = isTrue(settings, "auto.register.schemas", isTrue(settings, "auto.register", true));
-        usesLatest = !registers && isTrue(settings, "use.latest.version", false);
-        isStrict = isTrue(settings, "latest.compatibility.strict", true);
+        fixedId = fixedId(text(settings, "use.schema.id", "-1"));
+        metadata = metadata(text(settings, "use.latest.with.metadata", ""));
+        usesLatest = !metadata.isEmpty() || isTrue(settings, "use.latest.version", false);
+        isStrict = isTrue(settings, fixedId < 0 ? "latest.compatibility.strict" : "id.compatibility.strict", true);
+        header = header(settings, isKey);
+    }
+
+    private static String text(Map<String, ?> settings, String name, String otherwise) {
+        Object value = settings.get(name);
+        return value == null ? otherwise : value.toString().trim();
     }
 
     private static boolean isTrue(Map<String, ?> settings, String name, boolean otherwise) {
-        Object value = settings.get(name);
-        return value == null ? otherwise : Boolean.parseBoolean(value.toString().trim());
+        return Boolean.parseBoolean(text(settings, name, Boolean.toString(otherwise)));
+    }
+
+    private static int fixedId(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("use.schema.id=" + text + " is not a number", e);
+        }
+    }
+
+    private static Map<String, String> metadata(String text) {
+        Map<String, String> metadata = new LinkedHashMap<>();
+        for (String property : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            String[] parts = property.split("=", 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException(
+                        "use.latest.with.metadata=" + text + " must look like key1=value1,key2=value2");
+            }
+            metadata.put(parts[0].trim(), parts[1].trim());
+        }
+        return metadata;
+    }
+
+    private static String header(Map<String, ?> settings, boolean isKey) {
+        String setting = (isKey ? "key" : "value") + ".schema.id.serializer";
+        String name = text(settings, setting, IN_PREFIX);
+        return switch (name) {
+            case IN_PREFIX -> null;
+            case IN_HEADER -> isKey ? SchemaPrefix.KEY_HEADER : SchemaPrefix.VALUE_HEADER;
+            default ->
+                throw new IllegalArgumentException(
+                        setting + "=" + name + " is not supported: use " + IN_PREFIX + " or " + IN_HEADER);
+        };
     }
 
     /**
@@ -54,40 +118,51 @@ public final class AvroSubjects {
      *
      * @param text the schema of the values, as it is registered
      * @param schema the same schema, parsed
-     * @throws SchemaRegistryException if the registry refuses the schema, does not know it or does not answer
-     * @throws RecordFormatException if the latest version is configured, but cannot read values of the schema
+     * @throws SchemaRegistryException if the registry refuses the schema, does not know it, has no GUID for a header or does not
+     *     answer
+     * @throws RecordFormatException if the configured version cannot read values of the schema
      */
     public Target target(String subject, SchemaText text, Schema schema) {
-        if (!usesLatest) {
-            int id = registers ? registry.register(subject, text) : registry.find(subject, text);
-            return encoded -> AvroFraming.wrap(id, schema, encoded);
+        if (registers || (fixedId < 0 && !usesLatest)) {
+            return target(subject, registers ? registry.register(subject, text) : registry.find(subject, text), schema);
         }
-        RegisteredSchema latest = registry.latest(subject);
-        AvroSchema parsed = parse(subject, latest.schema());
-        List<String> reasons = parsed.reasonsAgainstReading(new AvroSchema(schema, text.text()));
+        AvroSchema own = new AvroSchema(schema, text.text());
+        if (fixedId >= 0) {
+            return converting(subject, own, fixedId, registry.byId(fixedId, subject));
+        }
+        RegisteredSchema latest = metadata.isEmpty() ? registry.latest(subject) : registry.latest(subject, metadata);
+        return converting(subject, own, latest.id(), latest.schema());
+    }
+
+    /** The target for values that have exactly the schema with this id. */
+    public Target target(String subject, int id, Schema schema) {
+        if (header == null) {
+            return (encoded, headers) -> AvroFraming.wrap(id, schema, encoded);
+        }
+        SchemaId guid = SchemaId.of(registry.guid(id, subject)
+                .orElseThrow(() -> new SchemaRegistryException(
+                        "The schema registry has no GUID for schema " + id + ", which the header " + header
+                                + " needs. Upgrade the registry, or do not use HeaderSchemaIdSerializer.",
+                        422,
+                        null)));
+        return (encoded, headers) -> {
+            headers.accept(header, SchemaPrefix.of(guid));
+            return AvroFraming.payload(schema, encoded);
+        };
+    }
+
+    private Target converting(String subject, AvroSchema from, int id, SchemaText chosen) {
+        AvroSchema to = parse(subject, chosen);
+        List<String> reasons = to.reasonsAgainstReading(from);
         if (isStrict && !reasons.isEmpty()) {
             throw unusable(subject, String.join("; ", reasons), null);
         }
-        return converting(subject, schema, latest.id(), parsed.schema());
-    }
-
-    private static AvroSchema parse(String subject, SchemaText latest) {
-        if (latest.type() != SchemaType.AVRO) {
-            throw unusable(subject, "it has the type " + latest.type(), null);
-        }
-        try {
-            return AvroSchema.parse(latest);
-        } catch (InvalidSchemaException e) {
-            throw unusable(subject, e.getMessage(), e);
-        }
-    }
-
-    private static Target converting(String subject, Schema from, int id, Schema to) {
+        Target target = target(subject, id, to.schema());
         // The fast reader loads classes that a schema names.
         GenericData model = new GenericData().setFastReaderEnabled(false);
-        DatumReader<Object> reader = new GenericDatumReader<>(from, to, model);
-        DatumWriter<Object> writer = new GenericDatumWriter<>(to, model);
-        return encoded -> {
+        DatumReader<Object> reader = new GenericDatumReader<>(from.schema(), to.schema(), model);
+        DatumWriter<Object> writer = new GenericDatumWriter<>(to.schema(), model);
+        return (encoded, headers) -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try {
                 Object value = reader.read(null, DecoderFactory.get().binaryDecoder(encoded, null));
@@ -95,12 +170,23 @@ public final class AvroSubjects {
             } catch (IOException | AvroRuntimeException e) {
                 throw unusable(subject, e.getMessage(), e);
             }
-            return AvroFraming.wrap(id, to, bytes.toByteArray());
+            return target.wrap(bytes.toByteArray(), headers);
         };
     }
 
-    private static RecordFormatException unusable(String subject, String reason, Exception cause) {
-        return new RecordFormatException(
-                "The latest version of subject " + subject + " cannot be used: " + reason, cause);
+    private AvroSchema parse(String subject, SchemaText chosen) {
+        if (chosen.type() != SchemaType.AVRO) {
+            throw unusable(subject, "it has the type " + chosen.type(), null);
+        }
+        try {
+            return AvroSchema.parse(chosen);
+        } catch (InvalidSchemaException e) {
+            throw unusable(subject, e.getMessage(), e);
+        }
+    }
+
+    private RecordFormatException unusable(String subject, String reason, Exception cause) {
+        String chosen = fixedId < 0 ? "The latest version of" : "The schema " + fixedId + " for";
+        return new RecordFormatException(chosen + " subject " + subject + " cannot be used: " + reason, cause);
     }
 }

@@ -38,13 +38,21 @@ public final class SchemaPrefix {
         return data[0] == ID ? SchemaId.of(bytes.getInt()) : SchemaId.of(new UUID(bytes.getLong(), bytes.getLong()));
     }
 
+    /** The prefix that names a schema. */
+    public static byte[] of(SchemaId schema) {
+        UUID guid = schema.guid();
+        return guid == null
+                ? ByteBuffer.allocate(ID_BYTES).put(ID).putInt(schema.id()).array()
+                : ByteBuffer.allocate(GUID_BYTES)
+                        .put(GUID)
+                        .putLong(guid.getMostSignificantBits())
+                        .putLong(guid.getLeastSignificantBits())
+                        .array();
+    }
+
     /** The encoded value after a prefix with an id. */
     public static byte[] prepend(int schemaId, byte[] value) {
-        return ByteBuffer.allocate(ID_BYTES + value.length)
-                .put(ID)
-                .putInt(schemaId)
-                .put(value)
-                .array();
+        return join(of(SchemaId.of(schemaId)), value);
     }
 
     /**
