@@ -194,20 +194,6 @@ final class BufferRecordCursor extends RecordCursor {
     }
 
     @Override
-    public long keyStart() {
-        return start(keyPosition);
-    }
-
-    @Override
-    public long valueStart() {
-        return start(valuePosition);
-    }
-
-    private long start(int from) {
-        return ((buffer.get(from) & 0xffL) << Integer.SIZE) | (buffer.getInt(from + 1) & 0xffffffffL);
-    }
-
-    @Override
     public void close() {
         // Nothing is held.
     }

@@ -1,6 +1,7 @@
 package io.barnabas.common.record;
 
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.common.record.compression.ByteBufferInput;
 import io.barnabas.common.record.compression.Gzip;
 import io.barnabas.common.record.compression.Lz4;
 import io.barnabas.common.record.compression.Snappy;
@@ -79,7 +80,7 @@ public record Compression(CompressionType type, int level) {
     /** A stream that decompresses the rest of {@code data} piecewise; it holds little more than one block in memory. */
     static InputStream wrapForInput(CompressionType type, ByteBuffer data, BufferSupplier buffers) throws IOException {
         return switch (type) {
-            case NONE -> throw new IllegalArgumentException("Nothing to decompress");
+            case NONE -> new ByteBufferInput(data);
             case GZIP -> Gzip.decompress(data);
             case SNAPPY -> Snappy.decompress(data, buffers);
             case LZ4 -> Lz4.decompress(data, buffers);

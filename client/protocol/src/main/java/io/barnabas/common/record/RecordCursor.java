@@ -2,14 +2,25 @@ package io.barnabas.common.record;
 
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 
 /**
  * Moves over the records of a batch to check them without keeping them. After each {@link #next}, the accessors
  * describe the current record. It allocates nothing per record. Not thread-safe.
  */
 public abstract sealed class RecordCursor implements AutoCloseable permits BufferRecordCursor, StreamRecordCursor {
-    /** The number of bytes that {@link #keyStart} and {@link #valueStart} return. */
-    public static final int START_SIZE = 5;
+    /** The most bytes of a field that a {@link StartListener} gets. */
+    public static final int START_SIZE = 32;
+
+    /**
+     * Receives the first {@link #START_SIZE} bytes of each field while {@link #next} passes a record. A missing field is null. The
+     * buffers are reused for the next record or header.
+     */
+    public interface StartListener {
+        void onKeyAndValue(ByteBuffer key, ByteBuffer value);
+
+        void onHeader(ByteBuffer name, ByteBuffer value);
+    }
 
     /** How many records the batch's header claims. */
     final int count;
@@ -32,7 +43,7 @@ public abstract sealed class RecordCursor implements AutoCloseable permits Buffe
 
     static RecordCursor of(RecordBatch batch, BufferSupplier buffers) {
         return batch.isCompressed()
-                ? new StreamRecordCursor(batch, buffers, null, false)
+                ? new StreamRecordCursor(batch, buffers, null, null)
                 : new BufferRecordCursor(batch.payload(), batch.count());
     }
 
@@ -41,12 +52,12 @@ public abstract sealed class RecordCursor implements AutoCloseable permits Buffe
      * The batch must be compressed. {@link #next} wraps an exception from {@code copy} in {@link java.io.UncheckedIOException}.
      */
     public static RecordCursor copying(RecordBatch batch, BufferSupplier buffers, OutputStream copy) {
-        return new StreamRecordCursor(batch, buffers, copy, false);
+        return new StreamRecordCursor(batch, buffers, copy, null);
     }
 
-    /** A cursor that also knows how keys and values begin. */
-    public static RecordCursor withStarts(RecordBatch batch, BufferSupplier buffers) {
-        return batch.isCompressed() ? new StreamRecordCursor(batch, buffers, null, true) : of(batch, buffers);
+    /** A cursor that also reports how keys, values and headers begin. */
+    public static RecordCursor withStarts(RecordBatch batch, BufferSupplier buffers, StartListener listener) {
+        return new StreamRecordCursor(batch, buffers, null, listener);
     }
 
     /**
@@ -90,15 +101,6 @@ public abstract sealed class RecordCursor implements AutoCloseable permits Buffe
     public final int valueSize() {
         return valueSize;
     }
-
-    /**
-     * The first {@link #START_SIZE} bytes of the current key as a number, big-endian. Only for cursors from {@link
-     * #withStarts} and keys that have so many bytes.
-     */
-    public abstract long keyStart();
-
-    /** The same of the current value. */
-    public abstract long valueStart();
 
     /** Uncompressed length of the current record in bytes, its own length field included. */
     public final int sizeInBytes() {

@@ -7,30 +7,38 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.stream.Stream;
 
 /**
- * The cursor over compressed records. It decompresses through one window, and skips keys, values and headers without keeping
- * them. So a batch that unpacks to gigabytes costs time but no memory.
+ * The cursor over compressed records, and over all that have a listener. It decompresses through one window, and skips keys,
+ * values and headers without keeping them. So a batch that unpacks to gigabytes costs time but no memory.
  */
 final class StreamRecordCursor extends RecordCursor {
     private final BufferSupplier buffers;
     private final InputStream in;
     private final OutputStream copy;
-    private final boolean withStarts;
+    /** Null for none. */
+    private final StartListener listener;
+    /** For the key, the value, and the name and value of a header. */
+    private final ByteBuffer[] starts;
+
     private byte[] window;
     private int position;
     private int limit;
     /** Uncompressed bytes that have left the window. */
     private long dropped;
 
-    private long keyStart;
-    private long valueStart;
-
-    StreamRecordCursor(RecordBatch batch, BufferSupplier buffers, OutputStream copy, boolean withStarts) {
+    StreamRecordCursor(RecordBatch batch, BufferSupplier buffers, OutputStream copy, StartListener listener) {
         super(batch.count());
         this.buffers = buffers;
         this.copy = copy;
-        this.withStarts = withStarts;
+        this.listener = listener;
+        this.starts = listener == null
+                ? null
+                : Stream.generate(() -> ByteBuffer.allocate(START_SIZE))
+                        .limit(4)
+                        .toArray(ByteBuffer[]::new);
         this.in = open(batch, buffers, false);
         this.window = buffers.get();
     }
@@ -84,9 +92,12 @@ final class StreamRecordCursor extends RecordCursor {
         timestampDelta = readVarlong();
         offsetDelta = readVarint();
         keySize = readVarint();
-        keyStart = passField(keySize, end);
+        ByteBuffer key = passField(keySize, end, 0);
         valueSize = readVarint();
-        valueStart = passField(valueSize, end);
+        ByteBuffer value = passField(valueSize, end, 1);
+        if (listener != null) {
+            listener.onKeyAndValue(key, value);
+        }
         skipHeaders(end);
         if (consumed() != end) {
             throw invalidStructure("record " + passed + " ends " + (end - consumed()) + " bytes before its size says");
@@ -94,18 +105,23 @@ final class StreamRecordCursor extends RecordCursor {
         recordSize = (int) Math.min(end - start, Integer.MAX_VALUE);
     }
 
-    /** Passes a key or value. Returns how it begins, if that is wanted and it is long enough. */
-    private long passField(int size, long end) {
-        if (!withStarts || size < START_SIZE || size > end - consumed()) {
+    /** Passes a field. Returns how it begins, or null if it is missing or there is no listener. */
+    private ByteBuffer passField(int size, long end, int slot) {
+        if (listener == null || size < 0 || size > end - consumed()) {
             skip(size, end);
-            return 0;
+            return null;
         }
-        long start = 0;
-        for (int i = 0; i < START_SIZE; i++) {
-            start = (start << Byte.SIZE) | (readByte() & 0xff);
+        ByteBuffer start = starts[slot].clear().limit(Math.min(size, START_SIZE));
+        while (start.hasRemaining()) {
+            if (!hasMore()) {
+                throw prematureEnd();
+            }
+            int length = Math.min(start.remaining(), limit - position);
+            start.put(window, position, length);
+            position += length;
         }
-        skip(size - START_SIZE, end);
-        return start;
+        skip(size - start.limit(), end);
+        return start.flip();
     }
 
     private void skipHeaders(long end) {
@@ -119,8 +135,11 @@ final class StreamRecordCursor extends RecordCursor {
             if (size < 0) {
                 throw new InvalidRecordException("Invalid negative header key size " + size);
             }
-            skip(size, end);
-            skip(readVarint(), end);
+            ByteBuffer name = passField(size, end, 2);
+            ByteBuffer value = passField(readVarint(), end, 3);
+            if (listener != null) {
+                listener.onHeader(name, value);
+            }
         }
     }
 
@@ -209,16 +228,6 @@ final class StreamRecordCursor extends RecordCursor {
             // Some codecs report malformed data with unchecked exceptions of their own.
             throw undecodable(e);
         }
-    }
-
-    @Override
-    public long keyStart() {
-        return keyStart;
-    }
-
-    @Override
-    public long valueStart() {
-        return valueStart;
     }
 
     @Override

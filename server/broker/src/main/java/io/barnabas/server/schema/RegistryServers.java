@@ -4,6 +4,7 @@ import io.barnabas.common.Json;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.rest.RestClient;
 import io.barnabas.server.rest.RestServer;
+import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -29,7 +30,7 @@ final class RegistryServers {
      *
      * @throws IOException if no server answers
      */
-    boolean exists(int id) throws IOException {
+    boolean exists(SchemaId id) throws IOException {
         int first = preferred;
         boolean isAnswered = false;
         IOException failure = null;
@@ -54,13 +55,18 @@ final class RegistryServers {
         throw failure;
     }
 
-    private boolean exists(RestServer server, int id) throws IOException {
-        String path = "/schemas/ids/" + id;
+    private boolean exists(RestServer server, SchemaId id) throws IOException {
+        String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id;
         RestClient.Answer answer = client.get(server, path);
         if (answer.status() == HttpURLConnection.HTTP_OK) {
             return true;
         }
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && isSchemaNotFound(answer.body(), path)) {
+            return false;
+        }
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && id.guid() != null) {
+            // An older registry has no GUIDs. A request for any id fails if the address is wrong instead.
+            exists(server, SchemaId.of(0));
             return false;
         }
         throw new IOException(server.url() + path + " answers with the HTTP status " + answer.status());

@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.GuardedScheduler;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
+import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * remembered, because it may be registered at any time.
  */
 public final class SchemaRegistry implements SchemaIds {
-    /** Ids are small numbers, and a registry has some thousands. */
+    /** Ids and GUIDs are small, and a registry has some thousands. */
     private static final int MAX_KNOWN = 100_000;
 
     private static final int MAX_QUESTIONS = 1_000;
@@ -44,8 +45,8 @@ public final class SchemaRegistry implements SchemaIds {
     private final RegistryServers servers;
     private final Times times;
     private final ScheduledThreadPoolExecutor threads;
-    private final Set<Integer> known = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Question> questions = new HashMap<>();
+    private final Set<SchemaId> known = ConcurrentHashMap.newKeySet();
+    private final Map<SchemaId, Question> questions = new HashMap<>();
     /** While the registry does not answer, only one request at a time is sent to check whether it is back. */
     private boolean failing;
 
@@ -81,12 +82,12 @@ public final class SchemaRegistry implements SchemaIds {
     }
 
     @Override
-    public boolean isKnown(int id) {
+    public boolean isKnown(SchemaId id) {
         return known.contains(id);
     }
 
     @Override
-    public synchronized CompletableFuture<Answer> ask(int id) {
+    public synchronized CompletableFuture<Answer> ask(SchemaId id) {
         Question question = questions.get(id);
         if (question != null) {
             if (question.next == null) {
@@ -104,13 +105,13 @@ public final class SchemaRegistry implements SchemaIds {
         return new CompletableFuture<Answer>().completeOnTimeout(Answer.NONE, times.limit(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Answer> send(int id, CompletableFuture<Answer> answer) {
+    private CompletableFuture<Answer> send(SchemaId id, CompletableFuture<Answer> answer) {
         questions.put(id, new Question(answer));
         threads.execute(() -> lookUp(id, true));
         return answer;
     }
 
-    private void lookUp(int id, boolean isFirstLook) {
+    private void lookUp(SchemaId id, boolean isFirstLook) {
         if (isTooLate(id)) {
             onAnswer(id, Answer.NONE);
             return;
@@ -131,12 +132,12 @@ public final class SchemaRegistry implements SchemaIds {
     }
 
     /** Whether no caller waits for the answer any more, because earlier lookups in the registry took too long. */
-    private synchronized boolean isTooLate(int id) {
+    private synchronized boolean isTooLate(SchemaId id) {
         Question question = questions.get(id);
         return question.answer.isDone() && (question.next == null || question.next.isDone());
     }
 
-    private void onAnswer(int id, Answer answer) {
+    private void onAnswer(SchemaId id, Answer answer) {
         if (answer == Answer.EXISTS) {
             remember(id);
         }
@@ -154,7 +155,7 @@ public final class SchemaRegistry implements SchemaIds {
         }
     }
 
-    private void remember(int id) {
+    private void remember(SchemaId id) {
         if (known.size() >= MAX_KNOWN) {
             known.clear();
         }

@@ -10,6 +10,8 @@ import io.barnabas.common.record.RecordCursor;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.validation.SchemaIds.Answer;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The schema ids in a producer's batch. Keys and values must have the format of Confluent's serializers: a zero byte, an id
- * of 4 bytes, and the data. A missing key or value has no schema.
+ * The schema ids in a producer's batch. Keys and values must begin with a {@link SchemaId}, unless a header has it. As in
+ * deserializers, the header wins. A missing key or value has no schema.
  */
 public final class RecordSchemas {
     /** Different unknown ids of one batch that are looked up. Normal batches have one or two. */
@@ -31,9 +33,11 @@ public final class RecordSchemas {
     private final SchemaIds schemaIds;
     private final List<RecordError> errors = new ArrayList<>();
     /** For each id that is not known yet, the errors if it does not exist. */
-    private final Map<Integer, List<RecordError>> unknown = new LinkedHashMap<>();
+    private final Map<SchemaId, List<RecordError>> unknown = new LinkedHashMap<>();
 
     private boolean hasTooManyIds;
+    /** The position of the current record in the batch. */
+    private int index;
 
     private RecordSchemas(SchemaIds schemaIds) {
         this.schemaIds = schemaIds;
@@ -69,35 +73,79 @@ public final class RecordSchemas {
     }
 
     private void read(RecordBatch batch, SchemaFields fields, BufferSupplier buffers) {
-        try (RecordCursor cursor = RecordCursor.withStarts(batch, buffers)) {
-            while (cursor.next()) {
-                if (fields.key() && cursor.hasKey() && isLongEnough(cursor.index(), "key", cursor.keySize())) {
-                    check(cursor.index(), "key", cursor.keyStart());
-                }
-                if (fields.value() && cursor.hasValue() && isLongEnough(cursor.index(), "value", cursor.valueSize())) {
-                    check(cursor.index(), "value", cursor.valueStart());
-                }
+        Field key = new Field("key", SchemaId.KEY_HEADER);
+        Field value = new Field("value", SchemaId.VALUE_HEADER);
+        RecordCursor.StartListener listener = new RecordCursor.StartListener() {
+            @Override
+            public void onKeyAndValue(ByteBuffer keyStart, ByteBuffer valueStart) {
+                key.begin(fields.key() ? keyStart : null);
+                value.begin(fields.value() ? valueStart : null);
+            }
+
+            @Override
+            public void onHeader(ByteBuffer name, ByteBuffer start) {
+                key.onHeader(name, start);
+                value.onHeader(name, start);
+            }
+        };
+        try (RecordCursor cursor = RecordCursor.withStarts(batch, buffers, listener)) {
+            for (; cursor.next(); index++) {
+                key.end();
+                value.end();
             }
         }
     }
 
-    private boolean isLongEnough(int index, String field, int size) {
-        if (size >= RecordCursor.START_SIZE) {
-            return true;
+    /** The key or the value of the current record. */
+    private final class Field {
+        private final String name;
+        private final String headerName;
+        private final ByteBuffer header;
+        /** Null if it is missing or not validated. */
+        private ByteBuffer start;
+
+        private boolean hasHeader;
+
+        Field(String name, String header) {
+            this.name = name;
+            this.headerName = "header " + header;
+            this.header = ByteBuffer.wrap(header.getBytes(StandardCharsets.UTF_8));
         }
-        add(errors, index, "The " + field + " has only " + size + " bytes, too few for a schema id");
-        return false;
+
+        void begin(ByteBuffer start) {
+            this.start = start;
+            hasHeader = false;
+        }
+
+        /** Every header of that name is checked, because some deserializers read the first and others the last. */
+        void onHeader(ByteBuffer found, ByteBuffer value) {
+            if (start != null && found.equals(header)) {
+                hasHeader = true;
+                check(headerName, value);
+            }
+        }
+
+        void end() {
+            if (start != null && !hasHeader) {
+                check(name, start);
+            }
+        }
     }
 
-    private void check(int index, String field, long start) {
-        if (start >>> Integer.SIZE != 0) {
-            add(errors, index, "The " + field + " does not begin with a zero byte and a schema id");
-        } else if (!schemaIds.isKnown((int) start)) {
-            onUnknown(index, field, (int) start);
+    private void check(String field, ByteBuffer start) {
+        SchemaId id = start == null ? null : SchemaId.read(start);
+        if (id != null) {
+            if (!schemaIds.isKnown(id)) {
+                onUnknown(field, id);
+            }
+        } else if (start != null && start.limit() <= Integer.BYTES) {
+            add(errors, "The " + field + " has only " + start.limit() + " bytes, too few for a schema id");
+        } else {
+            add(errors, "The " + field + " does not begin with a zero byte and a schema id, or a 1 and a GUID");
         }
     }
 
-    private void onUnknown(int index, String field, int id) {
+    private void onUnknown(String field, SchemaId id) {
         List<RecordError> ofId = unknown.get(id);
         if (ofId == null) {
             if (unknown.size() == MAX_IDS) {
@@ -107,10 +155,10 @@ public final class RecordSchemas {
             ofId = new ArrayList<>();
             unknown.put(id, ofId);
         }
-        add(ofId, index, "The schema registry does not know the schema id " + id + " of the " + field);
+        add(ofId, "The schema registry does not know the schema id " + id + " of the " + field);
     }
 
-    private static void add(List<RecordError> list, int index, String message) {
+    private void add(List<RecordError> list, String message) {
         if (list.size() < MAX_ERRORS) {
             list.add(new RecordError(index, message));
         }
@@ -122,12 +170,12 @@ public final class RecordSchemas {
      * @return completes with null if all ids exist, else with the error for the producer; never fails
      */
     public CompletableFuture<RecordValidationException> verdict() {
-        Map<Integer, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
+        Map<SchemaId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
         unknown.keySet().forEach(id -> answers.put(id, schemaIds.ask(id)));
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
                 .thenApply(nothing -> {
                     boolean isAnswered = !hasTooManyIds;
-                    for (Map.Entry<Integer, CompletableFuture<Answer>> answer : answers.entrySet()) {
+                    for (Map.Entry<SchemaId, CompletableFuture<Answer>> answer : answers.entrySet()) {
                         switch (answer.getValue().join()) {
                             case EXISTS -> {}
                             case UNKNOWN -> errors.addAll(unknown.get(answer.getKey()));

@@ -15,23 +15,23 @@ public interface SchemaIds {
     /** For brokers without a schema registry. */
     SchemaIds UNAVAILABLE = new SchemaIds() {
         @Override
-        public boolean isKnown(int id) {
+        public boolean isKnown(SchemaId id) {
             return false;
         }
 
         @Override
-        public CompletableFuture<Answer> ask(int id) {
+        public CompletableFuture<Answer> ask(SchemaId id) {
             return CompletableFuture.completedFuture(Answer.NONE);
         }
     };
 
     /** Whether the id is known to exist, without a question to the registry. */
-    boolean isKnown(int id);
+    boolean isKnown(SchemaId id);
 
     /**
      * Asks the registry. Never blocks.
      *
      * @return completes within some seconds, on any thread; never fails
      */
-    CompletableFuture<Answer> ask(int id);
+    CompletableFuture<Answer> ask(SchemaId id);
 }

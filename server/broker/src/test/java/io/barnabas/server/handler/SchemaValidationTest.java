@@ -12,6 +12,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -40,13 +41,13 @@ class SchemaValidationTest {
         broker.cluster.create("orders", 1);
         broker.schemaIdsInUse = new SchemaIds() {
             @Override
-            public boolean isKnown(int id) {
-                return known.contains(id);
+            public boolean isKnown(SchemaId id) {
+                return known.contains(id.id());
             }
 
             @Override
-            public CompletableFuture<Answer> ask(int id) {
-                return questions.computeIfAbsent(id, question -> new CompletableFuture<>());
+            public CompletableFuture<Answer> ask(SchemaId id) {
+                return questions.computeIfAbsent(id.id(), question -> new CompletableFuture<>());
             }
         };
         setValidation("true");

@@ -40,6 +40,7 @@ import io.barnabas.server.security.token.FakeDelegationTokenStore;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -79,12 +80,12 @@ final class TestBroker implements AutoCloseable {
 
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
-        public boolean isKnown(int id) {
+        public boolean isKnown(SchemaId id) {
             return schemaIdsInUse.isKnown(id);
         }
 
         @Override
-        public CompletableFuture<Answer> ask(int id) {
+        public CompletableFuture<Answer> ask(SchemaId id) {
             return schemaIdsInUse.ask(id);
         }
     };

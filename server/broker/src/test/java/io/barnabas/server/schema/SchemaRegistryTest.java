@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
+import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,15 +101,15 @@ class SchemaRegistryTest {
         registered.add(1);
 
         // When
-        assertFalse(registry.isKnown(1));
-        assertEquals(Answer.EXISTS, registry.ask(1).join());
-        assertEquals(Answer.UNKNOWN, registry.ask(2).join());
+        assertFalse(registry.isKnown(SchemaId.of(1)));
+        assertEquals(Answer.EXISTS, registry.ask(SchemaId.of(1)).join());
+        assertEquals(Answer.UNKNOWN, registry.ask(SchemaId.of(2)).join());
 
         // Then
-        assertTrue(registry.isKnown(1));
-        assertFalse(registry.isKnown(2));
+        assertTrue(registry.isKnown(SchemaId.of(1)));
+        assertFalse(registry.isKnown(SchemaId.of(2)));
         registered.add(2);
-        assertEquals(Answer.EXISTS, registry.ask(2).join());
+        assertEquals(Answer.EXISTS, registry.ask(SchemaId.of(2)).join());
     }
 
     /** The first question was sent before the registration, the second one came after it. */
@@ -116,20 +118,20 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         gate = new CountDownLatch(1);
-        CompletableFuture<Answer> early = registry.ask(5);
+        CompletableFuture<Answer> early = registry.ask(SchemaId.of(5));
         while (requests.isEmpty()) {
             Thread.onSpinWait();
         }
 
         // When
         registered.add(5);
-        CompletableFuture<Answer> late = registry.ask(5);
+        CompletableFuture<Answer> late = registry.ask(SchemaId.of(5));
         gate.countDown();
 
         // Then
         assertEquals(Answer.EXISTS, late.join());
         assertEquals(Answer.EXISTS, early.join(), "an unknown id is looked up twice");
-        assertTrue(registry.isKnown(5));
+        assertTrue(registry.isKnown(SchemaId.of(5)));
     }
 
     @Test
@@ -149,11 +151,13 @@ class SchemaRegistryTest {
                                 urls + url(),
                                 "confluent.basic.auth.credentials.source=USER_INFO",
                                 "confluent.basic.auth.user.info=alice:secret")
-                        .ask(1)
+                        .ask(SchemaId.of(1))
                         .join());
         assertEquals(
                 Answer.EXISTS,
-                registry(urls + url().replace("//", "//bob:secret@")).ask(1).join());
+                registry(urls + url().replace("//", "//bob:secret@"))
+                        .ask(SchemaId.of(1))
+                        .join());
 
         // Then
         assertEquals(List.of("1 Basic YWxpY2U6c2VjcmV0", "1 Basic Ym9iOnNlY3JldA=="), requests);
@@ -164,13 +168,13 @@ class SchemaRegistryTest {
         // Given
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
         failure = 500;
-        assertEquals(Answer.NONE, registry.ask(1).join());
+        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
         gate = new CountDownLatch(1);
 
         // When
         List<CompletableFuture<Answer>> answers = new ArrayList<>();
         for (int id = 10; id < 20; id++) {
-            answers.add(registry.ask(id));
+            answers.add(registry.ask(SchemaId.of(id)));
         }
 
         // Then
@@ -182,20 +186,41 @@ class SchemaRegistryTest {
 
         // Then
         assertEquals(Answer.UNKNOWN, answers.get(0).join());
-        assertEquals(Answer.UNKNOWN, registry.ask(30).join());
+        assertEquals(Answer.UNKNOWN, registry.ask(SchemaId.of(30)).join());
     }
 
     @Test
     void shouldGiveUpASilentRegistryInTime() {
         gate = new CountDownLatch(1);
         SchemaRegistry registry = registry(new SchemaRegistry.Times(50, 1), "confluent.schema.registry.url=" + url());
-        assertEquals(Answer.NONE, registry.ask(1).join());
+        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
     }
 
     /** Such as a proxy's, or one for a wrong path. */
     @Test
     void shouldNotTakeEveryNotFoundForAnUnknownSchema() {
         SchemaRegistry registry = registry("confluent.schema.registry.url=" + url() + "/wrong");
-        assertEquals(Answer.NONE, registry.ask(1).join());
+        assertEquals(Answer.NONE, registry.ask(SchemaId.of(1)).join());
+    }
+
+    @Test
+    void shouldLookUpGuids() {
+        SchemaId guid = new SchemaId(0, new UUID(1, 2));
+        SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
+        assertEquals(Answer.UNKNOWN, registry.ask(guid).join(), "the registry has no GUIDs");
+        assertEquals(
+                Answer.NONE,
+                registry("confluent.schema.registry.url=" + url() + "/wrong")
+                        .ask(guid)
+                        .join());
+
+        server.createContext("/schemas/guids/00000000-0000-0001-0000-000000000002", exchange -> {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+
+        assertEquals(Answer.EXISTS, registry.ask(guid).join());
+        assertTrue(registry.isKnown(guid));
+        assertFalse(registry.isKnown(new SchemaId(0, new UUID(1, 3))));
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.record.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -32,14 +34,14 @@ class RecordSchemasTest {
     private final Map<Integer, SchemaIds.Answer> answers = new HashMap<>();
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
-        public boolean isKnown(int id) {
-            return id == 1;
+        public boolean isKnown(SchemaId id) {
+            return id.id() == 1 || new UUID(0, 1).equals(id.guid());
         }
 
         @Override
-        public CompletableFuture<Answer> ask(int id) {
-            assertTrue(asked.add(id), "asked once");
-            return CompletableFuture.completedFuture(answers.getOrDefault(id, Answer.UNKNOWN));
+        public CompletableFuture<Answer> ask(SchemaId id) {
+            assertTrue(asked.add(id.id()), "asked once");
+            return CompletableFuture.completedFuture(answers.getOrDefault(id.id(), Answer.UNKNOWN));
         }
     };
 
@@ -77,12 +79,68 @@ class RecordSchemasTest {
         assertEquals(
                 List.of(
                         new RecordError(1, "The schema registry does not know the schema id 77 of the value"),
-                        new RecordError(3, "The value does not begin with a zero byte and a schema id"),
+                        new RecordError(
+                                3, "The value does not begin with a zero byte and a schema id, or a 1 and a GUID"),
                         new RecordError(4, "The value has only 4 bytes, too few for a schema id"),
                         new RecordError(7, "The schema registry does not know the schema id 77 of the value")),
                 refusal.recordErrors());
         assertTrue(refusal.getMessage().contains("schema id 77"), refusal.getMessage());
         assertEquals(Set.of(2, 77), asked);
+    }
+
+    private static byte[] withGuid(long guid) {
+        return ByteBuffer.allocate(17).put((byte) 1).putLong(0).putLong(guid).array();
+    }
+
+    private static Header ofValue(byte[] bytes) {
+        return new Header("__value_schema_id", bytes);
+    }
+
+    /** There are enough records for fields to cross the end of the cursor's window. */
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void shouldAcceptGuidsAndHeaders(CompressionType type) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(Compression.of(type));
+        for (int i = 0; i < 3_000; i++) {
+            builder.append(0, withGuid(1), withGuid(1), new Header("__value_schema_id2", null))
+                    .append(0, new byte[0], withSchema(1), new Header("__key_schema_id", withGuid(1)))
+                    .append(0, null, new byte[i % 50], new Header("other", null), ofValue(withSchema(1)))
+                    .append(0, null, withSchema(77), ofValue(withGuid(1)))
+                    .append(0, null, (byte[]) null, ofValue(withGuid(2)));
+        }
+
+        assertNull(verdict(SchemaFields.KEY_AND_VALUE, builder.build()));
+        assertEquals(Set.of(), asked);
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void shouldRefuseEveryRecordForWhichADeserializerFindsNoSchema(CompressionType type) {
+        // Given
+        MemoryRecords records = new RecordBatchBuilder(Compression.of(type))
+                .append(0, null, withSchema(1), ofValue(withGuid(2)))
+                .append(0, null, withSchema(1), ofValue(withGuid(2)), ofValue(withGuid(1)))
+                .append(0, null, withSchema(1), ofValue(withGuid(1)), ofValue(withGuid(2)))
+                .append(0, null, withSchema(1), ofValue(null))
+                .append(0, null, withSchema(1), ofValue(new byte[] {1, 0, 0, 0, 0, 1}))
+                .append(0, null, withGuid(2))
+                .append(0, null, new byte[0], new Header("__key_schema_id", withGuid(1)))
+                .append(0, null, new byte[0], new Header("__value_schema_id2", withGuid(1)))
+                .build();
+
+        // When
+        List<RecordError> errors = verdict(SchemaFields.VALUE, records).recordErrors();
+
+        // Then
+        assertEquals(
+                List.of(0, 1, 2, 3, 4, 5, 6, 7),
+                errors.stream().map(RecordError::batchIndex).toList());
+        assertEquals(
+                new RecordError(
+                        0,
+                        "The schema registry does not know the schema id " + new UUID(0, 2)
+                                + " of the header __value_schema_id"),
+                errors.get(0));
     }
 
     @Test

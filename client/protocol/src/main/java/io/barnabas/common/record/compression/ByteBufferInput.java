@@ -4,10 +4,10 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** The remaining bytes of a buffer as a stream, without the locks of the JDK's own. */
-final class ByteBufferInput extends InputStream {
+public final class ByteBufferInput extends InputStream {
     private final ByteBuffer buffer;
 
-    ByteBufferInput(ByteBuffer buffer) {
+    public ByteBufferInput(ByteBuffer buffer) {
         this.buffer = buffer;
     }
 
