@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.config.keys.SchemaConfigs;
+import io.barnabas.storage.validation.SchemaId;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,10 +31,6 @@ public final class SchemaDecoder {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaDecoder.class);
     private static final String CONVERTER = "io.barnabas.schema.serde.RecordJson";
-    /** The zero before the schema's id. */
-    private static final int MAGIC_BYTES = 1;
-
-    private static final int HEADER_BYTES = MAGIC_BYTES + Integer.BYTES;
     /** A page has many messages. They must not wait one after the other for a registry that does not answer. */
     private static final long PAUSE_MS = 10_000;
 
@@ -50,13 +47,13 @@ public final class SchemaDecoder {
      * @param json null if there is a problem
      * @param problem null if there is none
      */
-    public record Decoded(int schemaId, String json, String problem) {}
+    public record Decoded(SchemaId schemaId, String json, String problem) {}
 
     /**
      * @param converter returns JSON. It throws {@link UncheckedIOException} if the registry does not answer, and other exceptions if
      *     the bytes do not fit their schema. Null if there is no registry
      */
-    SchemaDecoder(Function<byte[], String> converter, Time time) {
+    public SchemaDecoder(Function<byte[], String> converter, Time time) {
         this.converter = converter;
         this.time = time;
     }
@@ -76,16 +73,29 @@ public final class SchemaDecoder {
         return new SchemaDecoder(new LateConverter(settings), time);
     }
 
-    /** Returns null if the bytes have no schema. */
-    public Decoded decode(byte[] bytes) {
-        if (converter == null || bytes.length < HEADER_BYTES || bytes[0] != 0) {
+    /** Whether the broker has a schema registry. */
+    public boolean hasRegistry() {
+        return converter != null;
+    }
+
+    /**
+     * Returns null if the data has no schema.
+     *
+     * @param header the record header that names the schema in place of the data's first bytes; empty if there is none
+     */
+    public Decoded decode(byte[] header, byte[] data) {
+        SchemaId id = SchemaId.read(ByteBuffer.wrap(header.length == 0 ? data : header));
+        if (converter == null || id == null) {
             return null;
         }
-        int id = ByteBuffer.wrap(bytes).getInt(MAGIC_BYTES);
         if (time.milliseconds() < silentUntilMs) {
             return new Decoded(id, null, "the schema registry does not answer");
         }
         try {
+            byte[] bytes = ByteBuffer.allocate(header.length + data.length)
+                    .put(header)
+                    .put(data)
+                    .array();
             return new Decoded(id, converter.apply(bytes), null);
         } catch (UncheckedIOException e) {
             silentUntilMs = time.milliseconds() + PAUSE_MS;

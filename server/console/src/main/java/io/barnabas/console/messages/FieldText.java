@@ -27,18 +27,19 @@ public record FieldText(String line, String text, String note, boolean isMissing
 
     /**
      * @param field its first bytes can be all there is of it
+     * @param schemaHeader the record header that names its schema; empty if there is none
      * @param schemas decodes it if it has a schema
      */
-    static FieldText of(Field field, SchemaDecoder schemas) {
+    static FieldText of(Field field, byte[] schemaHeader, SchemaDecoder schemas) {
         if (field.size() < 0) {
             return new FieldText("null", "", "", true);
-        } else if (field.size() == 0) {
-            return new FieldText("", "", "empty", false);
         }
         boolean isCut = field.bytes().length < field.size();
-        Decoded decoded = isCut ? null : schemas.decode(field.bytes());
+        Decoded decoded = isCut ? null : schemas.decode(schemaHeader, field.bytes());
         if (decoded != null) {
             return ofSchema(decoded, field);
+        } else if (field.size() == 0) {
+            return new FieldText("", "", "empty", false);
         }
         String text = decode(field.bytes(), isCut);
         return text == null ? binary(field) : text(text, isCut, field);

@@ -16,6 +16,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.storage.validation.SchemaId;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -43,6 +44,11 @@ public final class MessagesPage implements Page {
     private static final String AFTER = "after";
     /** Show one message, and much more of it. */
     private static final String SINGLE = "single";
+
+    /** The page shows decoded messages, so users would expect to find everything that they see. */
+    private static final String STORED_BYTES =
+            " The search compares stored bytes. In Avro and Protobuf it finds texts, but no"
+                    + " numbers or names of fields. A key with a schema is found only as text.";
 
     private static final int MESSAGES = 50;
     private static final int FIELD_BYTES = 8 << 10;
@@ -211,9 +217,10 @@ public final class MessagesPage implements Page {
                 : "Messages from offset " + form.offset();
     }
 
-    private static String summary(MessageSearch.Result result) {
+    private String summary(MessageSearch.Result result) {
         return "Searched " + Format.count(result.searchedRecords()) + " messages in "
-                + Format.bytes(result.searchedBytes()) + (result.next().isEmpty() ? "." : ". There are more.");
+                + Format.bytes(result.searchedBytes()) + (result.next().isEmpty() ? "." : ". There are more.")
+                + (schemas.hasRegistry() ? STORED_BYTES : "");
     }
 
     /** The positions where the search begins. */
@@ -285,10 +292,10 @@ public final class MessagesPage implements Page {
                 message.partition(),
                 offset,
                 message.timestamp() < 0 ? "" : Format.time(message.timestamp()),
-                message.key() == null ? null : fields.text(message.key()),
-                message.value() == null ? null : fields.text(message.value()),
+                message.key() == null ? null : fields.text(message.key(), message.headers(), SchemaId.KEY_HEADER),
+                message.value() == null ? null : fields.text(message.value(), message.headers(), SchemaId.VALUE_HEADER),
                 message.headers().stream()
-                        .map(header -> new HeaderRow(header.name(), fields.text(header.value())))
+                        .map(header -> new HeaderRow(header.name(), fields.text(header)))
                         .toList(),
                 message.note());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.barnabas.common.ManualTime;
 import io.barnabas.console.integration.SchemaDecoder.Decoded;
+import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class SchemaDecoderTest {
     private static final byte[] WITH_SCHEMA = {0, 0, 0, 1, 2, 7};
+    private static final byte[] NO_HEADER = {};
 
     private final ManualTime time = new ManualTime();
 
@@ -20,10 +22,10 @@ class SchemaDecoderTest {
     void shouldDecodeOnlyWhatHasASchema() {
         SchemaDecoder decoder = new SchemaDecoder(bytes -> "{}", time);
 
-        assertEquals(new Decoded(258, "{}", null), decoder.decode(WITH_SCHEMA));
-        assertNull(decoder.decode(new byte[] {0, 0, 0, 1}));
-        assertNull(decoder.decode(new byte[] {1, 0, 0, 1, 2}));
-        assertNull(SchemaDecoder.NONE.decode(WITH_SCHEMA));
+        assertEquals(new Decoded(SchemaId.of(258), "{}", null), decoder.decode(NO_HEADER, WITH_SCHEMA));
+        assertNull(decoder.decode(NO_HEADER, new byte[] {0, 0, 0, 1}));
+        assertNull(decoder.decode(NO_HEADER, new byte[] {1, 0, 0, 1, 2}));
+        assertNull(SchemaDecoder.NONE.decode(NO_HEADER, WITH_SCHEMA));
     }
 
     @Test
@@ -36,8 +38,8 @@ class SchemaDecoderTest {
                 },
                 time);
 
-        assertEquals(new Decoded(258, null, "too short"), decoder.decode(WITH_SCHEMA));
-        decoder.decode(WITH_SCHEMA);
+        assertEquals(new Decoded(SchemaId.of(258), null, "too short"), decoder.decode(NO_HEADER, WITH_SCHEMA));
+        decoder.decode(NO_HEADER, WITH_SCHEMA);
 
         assertEquals(2, calls.get());
     }
@@ -54,13 +56,13 @@ class SchemaDecoderTest {
                 time);
 
         // When
-        decoder.decode(WITH_SCHEMA);
-        decoder.decode(WITH_SCHEMA);
+        decoder.decode(NO_HEADER, WITH_SCHEMA);
+        decoder.decode(NO_HEADER, WITH_SCHEMA);
 
         // Then
         assertEquals(1, calls.get());
         time.pass(10, TimeUnit.SECONDS);
-        decoder.decode(WITH_SCHEMA);
+        decoder.decode(NO_HEADER, WITH_SCHEMA);
         assertEquals(2, calls.get());
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FieldTextTest {
     private static FieldText of(String text) {
         byte[] bytes = text.getBytes(UTF_8);
-        return FieldText.of(new Field(bytes, bytes.length), SchemaDecoder.NONE);
+        return FieldText.of(new Field(bytes, bytes.length), new byte[0], SchemaDecoder.NONE);
     }
 
     @Test
@@ -81,7 +81,7 @@ class FieldTextTest {
     @Test
     void shouldShowBinaryDataInHex() {
         byte[] bytes = {0, 0, 0, 42, 'a', 'b', -1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 7};
-        FieldText text = FieldText.of(new Field(bytes, bytes.length), SchemaDecoder.NONE);
+        FieldText text = FieldText.of(new Field(bytes, bytes.length), new byte[0], SchemaDecoder.NONE);
         assertEquals("00 00 00 2a 61 62 ff 00 00 00 00 00 00 00 00 00 ...", text.line());
         assertEquals("binary, 17 B", text.note());
         assertTrue(
@@ -91,10 +91,11 @@ class FieldTextTest {
 
     @Test
     void shouldSayWhatIsMissing() {
-        assertTrue(FieldText.of(new Field(new byte[0], -1), SchemaDecoder.NONE).isMissing());
+        assertTrue(FieldText.of(new Field(new byte[0], -1), new byte[0], SchemaDecoder.NONE)
+                .isMissing());
         byte[] begin = Arrays.copyOf("ää".getBytes(UTF_8), 3);
         assertEquals(
                 new FieldText("ä", "", "the first 3 B of 2 kB", false),
-                FieldText.of(new Field(begin, 2_000), SchemaDecoder.NONE));
+                FieldText.of(new Field(begin, 2_000), new byte[0], SchemaDecoder.NONE));
     }
 }

@@ -17,8 +17,12 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +37,17 @@ class MessagesPageTest {
     private final FakeCluster cluster =
             new FakeCluster(1).topic("orders", List.of(1)).topic("secrets", List.of(1));
     private final FakeLogs logs = new FakeLogs(cluster);
-    private final MessagesPage page = new MessagesPage(
-            new MessageSearch(cluster.brokers, cluster.metadata::image, cluster.offsets, Time.SYSTEM),
-            SchemaDecoder.NONE,
-            cluster.offsets,
-            cluster.metadata::image,
-            1,
-            new Templates());
+    private MessagesPage page = page(SchemaDecoder.NONE);
+
+    private MessagesPage page(SchemaDecoder schemas) {
+        return new MessagesPage(
+                new MessageSearch(cluster.brokers, cluster.metadata::image, cluster.offsets, Time.SYSTEM),
+                schemas,
+                cluster.offsets,
+                cluster.metadata::image,
+                1,
+                new Templates());
+    }
 
     private void append(long offset, long timestamp, String key, String value, Header... headers) {
         logs.append(
@@ -167,11 +175,59 @@ class MessagesPageTest {
     }
 
     @Test
+    void shouldDecodeWithTheSchemaInTheLastHeader() {
+        // Given
+        String guid = "01" + "00".repeat(15) + "02";
+        List<String> decoded = new ArrayList<>();
+        page = page(new SchemaDecoder(
+                bytes -> {
+                    decoded.add(HexFormat.of().formatHex(bytes));
+                    return "{}";
+                },
+                Time.SYSTEM));
+        append(
+                0,
+                0,
+                "",
+                "v",
+                new Header("__value_schema_id", new byte[] {0, 0, 0, 0, 9}),
+                new Header("__value_schema_id", HexFormat.of().parseHex(guid + "0202")),
+                new Header("__key_schema_id", new byte[] {0, 0, 0, 0, 7}));
+
+        // When
+        String html = html("topic", "orders");
+
+        // Then
+        assertEquals(List.of("0000000007", guid + "020276"), decoded);
+        assertTrue(html.contains("schema 00000000-0000-0000-0000-000000000002"), html);
+    }
+
+    @Test
+    void shouldFindMessagesAndSaySoWhileTheRegistryIsAway() {
+        // Given
+        page = page(new SchemaDecoder(
+                bytes -> {
+                    throw new UncheckedIOException("the schema registry does not answer", new IOException());
+                },
+                Time.SYSTEM));
+        append(0, 0, "k", "\0\0\0\0\7\6pen");
+
+        // When
+        String html = html("topic", "orders", "text", "pen");
+
+        // Then
+        assertTrue(html.contains("schema 7: the schema registry does not answer"), html);
+        assertTrue(html.contains("The search compares stored bytes"), html);
+    }
+
+    @Test
     void shouldStopDecodingWhenItsTimeIsOver() {
         ManualTime time = new ManualTime();
         PageFields fields = new PageFields(SchemaDecoder.NONE, new Budget(time));
         time.pass(1, TimeUnit.MINUTES);
-        assertEquals("cut", fields.text(new Message.Field(new byte[9], 9)).note());
+        assertEquals(
+                "cut",
+                fields.text(new Message.Field(new byte[9], 9), List.of(), "").note());
     }
 
     @Test

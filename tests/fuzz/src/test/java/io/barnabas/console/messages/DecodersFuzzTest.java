@@ -114,7 +114,7 @@ class DecodersFuzzTest {
     }
 
     private static void show(byte[] value) {
-        FieldText.of(new Field(value, value.length), SchemaDecoder.NONE);
+        FieldText.of(new Field(value, value.length), new byte[0], SchemaDecoder.NONE);
     }
 
     static List<byte[]> seeds() {
