@@ -9,6 +9,7 @@ import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -115,15 +116,39 @@ public final class SchemaRegistryClient {
     public SchemaText byId(SchemaId id) {
         SchemaText known = byId.get(id);
         if (known == null) {
-            known = schema(connection.request((id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id, null));
+            known = id.guid() == null ? schema(connection.request("/schemas/ids/" + id, null), "") : byGuid(id);
             byId.put(id, known);
         }
         return known;
     }
 
+    private SchemaText byGuid(SchemaId guid) {
+        String path = "/schemas/guids/" + guid;
+        JsonNode answer;
+        try {
+            answer = connection.request(path, null);
+        } catch (SchemaRegistryException e) {
+            if (e.errorCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            // This request fails too if the address is wrong.
+            connection.request("/schemas/types", null);
+            throw new SchemaRegistryException(
+                    "Schema " + guid + " not found: the registry is too old to have GUIDs",
+                    SchemaRegistryException.SCHEMA_NOT_FOUND,
+                    e);
+        }
+        if (answer.path("references").isEmpty()) {
+            return schema(answer, "");
+        }
+        // A GUID is valid in all contexts, but the references of its schema are not.
+        JsonNode first = connection.request(path + "/ids", null).path(0);
+        return schema(answer, ":" + first.path("context").asText(".") + ":");
+    }
+
     /** The schema with this id in the context of a subject. It is not remembered. */
     public SchemaText byId(int id, String subject) {
-        return schema(requestById(id, subject));
+        return schema(requestById(id, subject), context(subject));
     }
 
     /** The GUID of the schema with this id in the context of a subject. Empty if the registry is too old to have GUIDs. */
@@ -138,33 +163,37 @@ public final class SchemaRegistryClient {
 
     /** The newest version of a subject. It can change and is not remembered. */
     public RegisteredSchema latest(String subject) {
-        return version("/subjects/" + encode(subject) + "/versions/latest");
+        return version(subject, "/versions/latest");
     }
 
     /** The newest version of a subject whose metadata has all these properties, even if it is deleted softly. */
     public RegisteredSchema latest(String subject, Map<String, String> metadata) {
-        StringBuilder path = new StringBuilder("/subjects/" + encode(subject) + "/metadata?deleted=true");
+        StringBuilder path = new StringBuilder("/metadata?deleted=true");
         metadata.forEach((key, value) -> path.append("&key=" + encode(key) + "&value=" + encode(value)));
-        return version(path.toString());
+        return version(subject, path.toString());
     }
 
-    private RegisteredSchema version(String path) {
-        JsonNode answer = connection.request(path, null);
+    private RegisteredSchema version(String subject, String path) {
+        JsonNode answer = connection.request("/subjects/" + encode(subject) + path, null);
         return new RegisteredSchema(
-                answer.path("id").asInt(), answer.path("version").asInt(), schema(answer));
+                answer.path("id").asInt(), answer.path("version").asInt(), schema(answer, context(subject)));
     }
 
     /** A schema with the texts of everything that it refers to. */
     public SchemaText resolve(SchemaType type, String text, List<SchemaReference> references) {
+        return resolve(type, text, references, "");
+    }
+
+    private SchemaText resolve(SchemaType type, String text, List<SchemaReference> references, String context) {
         Map<String, String> resolved = new LinkedHashMap<>();
-        resolve(references, resolved, new HashSet<>());
+        resolve(references, context, resolved, new HashSet<>());
         return new SchemaText(type, text, references, resolved);
     }
 
-    private SchemaText schema(JsonNode answer) {
+    private SchemaText schema(JsonNode answer, String context) {
         String type = answer.path("schemaType").asText(SchemaType.AVRO.name());
         try {
-            return resolve(SchemaType.valueOf(type), answer.path("schema").asText(), references(answer));
+            return resolve(SchemaType.valueOf(type), answer.path("schema").asText(), references(answer), context);
         } catch (IllegalArgumentException e) {
             throw new SchemaRegistryException("Schemas of type " + type + " are not supported", 422, e);
         }
@@ -186,19 +215,28 @@ public final class SchemaRegistryClient {
         return List.copyOf(references);
     }
 
-    /** Adds the texts of references, each after those that it uses. */
-    private void resolve(List<SchemaReference> references, Map<String, String> resolved, Set<String> visited) {
+    /**
+     * Adds the texts of references, each after those that it uses.
+     *
+     * @param context of the schema that has the references. They are in the same one, unless they name another
+     */
+    private void resolve(
+            List<SchemaReference> references, String context, Map<String, String> resolved, Set<String> visited) {
         for (SchemaReference reference : references) {
             if (visited.add(reference.name())) {
+                String subject = (context(reference.subject()).isEmpty() ? context : "") + reference.subject();
                 // A version that was deleted later is still part of the schemas that refer to it.
                 JsonNode answer = connection.request(
-                        "/subjects/" + encode(reference.subject()) + "/versions/" + reference.version()
-                                + "?deleted=true",
-                        null);
-                resolve(references(answer), resolved, visited);
+                        "/subjects/" + encode(subject) + "/versions/" + reference.version() + "?deleted=true", null);
+                resolve(references(answer), context(subject), resolved, visited);
                 resolved.put(reference.name(), answer.path("schema").asText());
             }
         }
+    }
+
+    /** The beginning of {@code :.context:name}, up to the name. Empty if the subject names no context. */
+    private static String context(String subject) {
+        return subject.startsWith(":.") ? subject.substring(0, subject.indexOf(':', 1) + 1) : "";
     }
 
     private static String encode(String subject) {

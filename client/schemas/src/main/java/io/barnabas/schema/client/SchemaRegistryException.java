@@ -3,7 +3,7 @@ package io.barnabas.schema.client;
 /** The registry refused a request or did not answer. */
 public final class SchemaRegistryException extends RuntimeException {
     private static final long serialVersionUID = 1;
-    private static final int SCHEMA_NOT_FOUND = 40_403;
+    static final int SCHEMA_NOT_FOUND = 40_403;
 
     private final int errorCode;
 

@@ -52,7 +52,7 @@ public final class RecordText {
     public Decoded decode(byte[] data) {
         if (!SchemaPrefix.isPresent(data)) {
             throw new RecordFormatException(
-                    "The record has no schema: it does not begin with a zero and the id of a schema");
+                    "The record has no schema: it does not begin with the id of a schema, and no header has one");
         }
         SchemaId id = SchemaPrefix.schemaId(data);
         Parsed known = parsed.get(id);

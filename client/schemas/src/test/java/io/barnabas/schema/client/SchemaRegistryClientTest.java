@@ -10,16 +10,25 @@ import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Timeout(60)
 class SchemaRegistryClientTest {
+    private static final String AWAY = "{\"error_code\":50003,\"message\":\"Away.\"}";
+
+    private final List<String> notices = new ArrayList<>();
     private FakeRegistry registry;
 
     @BeforeEach
@@ -78,6 +87,82 @@ class SchemaRegistryClientTest {
         assertEquals("text a", schema.resolved().get("a"));
         assertEquals(schema, client.byId(SchemaId.of(1)));
         assertEquals(3, registry.requests.size());
+    }
+
+    private static String referring(String name, String subject) {
+        return "{\"schema\":\"text\",\"references\":[{\"name\":\"" + name + "\",\"subject\":\"" + subject
+                + "\",\"version\":1}]}";
+    }
+
+    @Test
+    void shouldResolveReferencesInTheContextOfTheSchemaThatHasThem() {
+        UUID guid = new UUID(1, 2);
+        registry.answer("GET /schemas/guids/" + guid, 200, referring("a", "A"));
+        registry.answer("GET /schemas/guids/" + guid + "/ids", 200, "[{\"context\":\".x\",\"id\":1}]");
+        registry.answer("GET /subjects/%3A.x%3As/versions/latest", 200, referring("a", "A"));
+        registry.answer("GET /subjects/%3A.x%3AA/versions/1?deleted=true", 200, referring("b", ":.y:B"));
+        registry.answer("GET /subjects/%3A.y%3AB/versions/1?deleted=true", 200, referring("c", "C"));
+        registry.answer("GET /subjects/%3A.y%3AC/versions/1?deleted=true", 200, "{\"schema\":\"text c\"}");
+
+        assertEquals("text c", client().byId(SchemaId.of(guid)).resolved().get("c"));
+        assertEquals("text c", client().latest(":.x:s").schema().resolved().get("c"));
+    }
+
+    @Test
+    void shouldTellARegistryWithoutGuidsFromAWrongAddress() {
+        Executable lookUp = () -> client().byId(SchemaId.of(new UUID(1, 2)));
+
+        assertFalse(assertThrows(SchemaRegistryException.class, lookUp).isUnknownSchema());
+        registry.answer("GET /schemas/types", 200, "[\"AVRO\"]");
+        assertTrue(assertThrows(SchemaRegistryException.class, lookUp).isUnknownSchema());
+    }
+
+    private SchemaText awaitSchema(Duration patience, Runnable onNotice) {
+        return new SchemaRegistryClient(Map.of("schema.registry.url", "http://" + registry.host()), patience, line -> {
+                    notices.add(line);
+                    onNotice.run();
+                })
+                .byId(SchemaId.of(1));
+    }
+
+    @Test
+    void shouldWaitUntilTheRegistryAnswersAgain() {
+        registry.answer("GET /schemas/ids/1", 503, AWAY);
+
+        SchemaText schema = awaitSchema(
+                Duration.ofHours(1), () -> registry.answer("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}"));
+
+        assertEquals("a", schema.text());
+        assertEquals(List.of("Away. Retrying for up to 3600 s.", "The schema registry answers again."), notices);
+    }
+
+    @Test
+    void shouldGiveUpAtTheEndOfItsPatience() {
+        registry.answer("GET /schemas/ids/1", 503, AWAY);
+
+        assertTrue(assertThrows(SchemaRegistryException.class, () -> awaitSchema(Duration.ofMillis(300), () -> {}))
+                .isRetriable());
+    }
+
+    @Test
+    void shouldStopWaitingAfterAnInterrupt() {
+        registry.answer("GET /schemas/ids/1", 503, AWAY);
+
+        assertThrows(
+                SchemaRegistryException.class,
+                () -> awaitSchema(Duration.ofHours(1), Thread.currentThread()::interrupt));
+
+        assertTrue(Thread.interrupted());
+        assertEquals(1, registry.requests.size());
+    }
+
+    @Test
+    void shouldNotWaitAfterARefusal() {
+        registry.answer("GET /schemas/ids/1", 401, "");
+
+        assertFalse(assertThrows(SchemaRegistryException.class, () -> awaitSchema(Duration.ofHours(1), () -> {}))
+                .isUnknownSchema());
+        assertEquals(List.of(), notices);
     }
 
     @Test
