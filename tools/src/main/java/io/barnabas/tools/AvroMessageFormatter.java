@@ -1,13 +1,15 @@
 package io.barnabas.tools;
 
-import io.barnabas.clients.serialization.Deserializer;
+import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.serialization.SerializationException;
-import io.barnabas.schema.client.SchemaRegistryClient;
+import io.barnabas.common.record.Header;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordText;
 import io.barnabas.schema.serde.SchemaPrefix;
+import java.io.ByteArrayOutputStream;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Shows keys and values with schemas as JSON. Its class path has the libraries for schemas: kafka-run-class.sh adds them when an
@@ -20,25 +22,48 @@ final class AvroMessageFormatter {
 
     private AvroMessageFormatter() {}
 
-    static MessageFormatter create(Map<String, String> settings) {
-        Map<String, String> registry = AvroMessageReader.withDefaultRegistry(settings);
+    /** @param notices gets a line for the user when a wait for the registry begins or ends */
+    static MessageFormatter create(Map<String, String> settings, Consumer<String> notices) {
         RecordText text;
         try {
-            text = new RecordText(new SchemaRegistryClient(registry)::byId);
+            text = new RecordText(AvroMessageReader.registry(settings, notices)::byId);
         } catch (IllegalArgumentException e) {
             throw ToolException.invalidConfiguration(e.getMessage());
         }
         boolean printsIds =
                 settings.getOrDefault("print.schema.ids", "false").trim().equalsIgnoreCase("true");
         String separator = settings.getOrDefault("schema.id.separator", "\t");
-        Deserializer<String> deserializer = (topic, data) -> {
-            try {
-                RecordText.Decoded decoded = text.decode(data);
-                return printsIds ? decoded.json() + separator + decoded.schemaId() : decoded.json();
-            } catch (RecordFormatException | SchemaRegistryException e) {
-                throw new SerializationException(e.getMessage() + (SchemaPrefix.isPresent(data) ? "" : PLAIN_DATA));
-            }
+        MessageFormatter formatter = new DefaultMessageFormatter(settings, (record, isKey) -> {
+            RecordText.Decoded decoded = decode(text, withPrefix(record, isKey));
+            return printsIds ? decoded.json() + separator + decoded.schemaId() : decoded.json();
+        });
+        // A record that fails must not leave the beginning of a line.
+        return (record, output) -> {
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            formatter.write(record, line);
+            line.writeTo(output);
         };
-        return new DefaultMessageFormatter(settings, deserializer);
+    }
+
+    private static byte[] withPrefix(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
+        byte[] last = null;
+        for (Header header : record.headers()) {
+            if (header.key().equals(isKey ? SchemaPrefix.KEY_HEADER : SchemaPrefix.VALUE_HEADER)) {
+                last = header.value();
+            }
+        }
+        return SchemaPrefix.join(last, isKey ? record.key() : record.value());
+    }
+
+    private static RecordText.Decoded decode(RecordText text, byte[] data) {
+        try {
+            return text.decode(data);
+        } catch (RecordFormatException e) {
+            throw new SerializationException(e.getMessage() + (SchemaPrefix.isPresent(data) ? "" : PLAIN_DATA));
+        } catch (SchemaRegistryException e) {
+            throw e.isUnknownSchema()
+                    ? new SerializationException(e.getMessage())
+                    : new FormatterUnavailableException(e.getMessage(), e);
+        }
     }
 }

@@ -15,21 +15,28 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroJson;
 import io.barnabas.schema.serde.AvroSubjects;
 import io.barnabas.schema.serde.RecordFormatException;
+import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.schema.serde.SubjectNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Encodes lines of JSON with Avro schemas, and registers these with the first record. */
 final class AvroMessageReader implements MessageReader {
     private static final String URL = "schema.registry.url";
     private static final String DEFAULT_URL = "http://localhost:8081";
+    private static final String WAIT_MS = "schema.registry.wait.ms";
+    /** Less than the default of max.poll.interval.ms, so that a waiting consumer stays in its group. */
+    private static final String DEFAULT_WAIT_MS = "120000";
+
     private static final String SERIALIZATION_EXCEPTION = "org.apache.kafka.common.errors.SerializationException";
 
     private final MessageReader lines;
@@ -47,13 +54,14 @@ final class AvroMessageReader implements MessageReader {
 
     /**
      * @param lines reads keys and values as text
+     * @param notices gets a line for the user when a wait for the registry begins or ends
      * @throws ToolException if a schema is missing or wrong
      */
-    AvroMessageReader(MessageReader lines, Map<String, String> settings) throws IOException {
+    AvroMessageReader(MessageReader lines, Map<String, String> settings, Consumer<String> notices) throws IOException {
         this.lines = lines;
         this.settings = settings;
         try {
-            registry = new SchemaRegistryClient(withDefaultRegistry(settings));
+            registry = registry(settings, notices);
             boolean hasKeys = settings.getOrDefault("parse.key", "false").trim().equalsIgnoreCase("true");
             keys = hasKeys ? encoder("key") : (topic, text, headers) -> text;
             values = encoder("value");
@@ -62,11 +70,19 @@ final class AvroMessageReader implements MessageReader {
         }
     }
 
-    /** The settings with the registry's usual address, unless they have another one. */
-    static Map<String, String> withDefaultRegistry(Map<String, String> settings) {
+    /**
+     * A client that waits for the registry. It has the usual address, unless the settings have another one.
+     *
+     * @throws IllegalArgumentException if a setting is wrong
+     */
+    static SchemaRegistryClient registry(Map<String, String> settings, Consumer<String> notices) {
         Map<String, String> complete = new HashMap<>(settings);
         complete.putIfAbsent(URL, DEFAULT_URL);
-        return complete;
+        String waitMs = settings.getOrDefault(WAIT_MS, DEFAULT_WAIT_MS).trim();
+        if (!waitMs.matches("\\d{1,12}")) {
+            throw new IllegalArgumentException(WAIT_MS + "=" + waitMs + " is not a number of milliseconds");
+        }
+        return new SchemaRegistryClient(complete, Duration.ofMillis(Long.parseLong(waitMs)), notices);
     }
 
     private Encoder encoder(String part) throws IOException, InvalidSchemaException {
@@ -85,16 +101,20 @@ final class AvroMessageReader implements MessageReader {
         }
         AvroSchema schema = AvroSchema.parse(text);
         SubjectNames names = SubjectNames.named(settings.get(part + ".subject.name.strategy"));
-        AvroSubjects subjects = new AvroSubjects(registry, settings, part.equals("key"));
+        boolean isKey = part.equals("key");
+        AvroSubjects subjects = new AvroSubjects(registry, settings, isKey);
         Map<String, AvroSubjects.Target> targets = new HashMap<>();
         return (topic, line, headers) -> {
             byte[] value = AvroJson.fromJson(schema.schema(), new String(line, StandardCharsets.UTF_8));
-            String subject = names.subject(topic, part.equals("key"), schema.schema());
+            String subject = names.subject(topic, isKey, schema.schema());
             AvroSubjects.Target target = targets.computeIfAbsent(
                     subject,
                     name -> id == null
                             ? subjects.target(name, text, schema.schema())
                             : subjects.target(name, Integer.parseInt(id.trim()), schema.schema()));
+            // A header from the input would win over the schema that is used here.
+            headers.removeIf(
+                    header -> header.key().equals(isKey ? SchemaPrefix.KEY_HEADER : SchemaPrefix.VALUE_HEADER));
             return target.wrap(value, (name, guid) -> headers.add(new Header(name, guid)));
         };
     }

@@ -59,6 +59,11 @@ public final class ConsoleConsumer extends Tool {
     private final OutputStream records;
     private final CountDownLatch done = new CountDownLatch(1);
     private Iterator<ConsumerRecord<byte[], byte[]>> received = Collections.emptyIterator();
+    /** The record that the formatter could not work on, or null. */
+    private ConsumerRecord<byte[], byte[]> postponed;
+    /** The main thread while its formatter waits, or null. At other times an interrupt would prevent the last commit. */
+    private volatile Thread waiting;
+
     private int messages;
     private boolean reported;
 
@@ -78,7 +83,14 @@ public final class ConsoleConsumer extends Tool {
     public Integer call() throws IOException {
         options.check();
         Map<String, String> settings = options.consumerSettings(err);
-        return consume(settings, MessageFormatters.named(options.formatter, options.formatterSettings(), err));
+        return consume(settings, MessageFormatters.named(options.formatter, options.formatterSettings(), this::notice));
+    }
+
+    /** A formatter says that it waits or goes on. The records before that are shown first. */
+    private void notice(String line) {
+        waiting = Thread.currentThread();
+        flush();
+        err.println(line);
     }
 
     @Override
@@ -99,6 +111,8 @@ public final class ConsoleConsumer extends Tool {
             hint(e);
             return FAILURE;
         }
+        // A warning about the formatter's name is no wait.
+        waiting = null;
         Thread onExit = new Thread(() -> stop(consumer), "consumer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
         try {
@@ -122,6 +136,10 @@ public final class ConsoleConsumer extends Tool {
     /** Handles Ctrl-C. It waits until the number of printed records has been reported. */
     private void stop(Consumer<byte[], byte[]> consumer) {
         consumer.wakeup();
+        Thread formatting = waiting;
+        if (formatting != null) {
+            formatting.interrupt();
+        }
         try {
             done.await(EXIT_WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -138,21 +156,29 @@ public final class ConsoleConsumer extends Tool {
             return;
         }
         reported = true;
+        // Ctrl-C may have interrupted the formatter. The last commit must still be sent.
+        Thread.interrupted();
         rewind(consumer);
         consumer.close();
+        flush();
+        err.println("Processed a total of " + messages + " messages");
+        err.flush();
+    }
+
+    private void flush() {
         try {
             records.flush();
         } catch (IOException e) {
-            // The reader of standard output has closed it. The count still goes to standard error.
-            reported = true;
+            // The reader of standard output has closed it. Standard error may still be read.
         }
-        err.println("Processed a total of " + messages + " messages");
-        err.flush();
     }
 
     /** Records that were read but not printed are left for the next reader of this group. */
     private void rewind(Consumer<byte[], byte[]> consumer) {
         Map<TopicPartition, Long> notShown = new HashMap<>();
+        if (postponed != null) {
+            notShown.put(new TopicPartition(postponed.topic(), postponed.partition()), postponed.offset());
+        }
         received.forEachRemaining(record ->
                 notShown.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.offset()));
         Set<TopicPartition> assigned = notShown.isEmpty() ? Set.of() : consumer.assignment();
@@ -216,17 +242,34 @@ public final class ConsoleConsumer extends Tool {
                     return SUCCESS;
                 }
             }
-            messages++;
-            try {
-                formatter.write(received.next(), records);
-            } catch (RuntimeException e) {
-                if (!options.skipOnError) {
-                    throw e;
-                }
-                log.error(LOGGER, "Error processing message, skipping this message: ", ShownFailure.of(e));
+            if (!show(received.next(), formatter)) {
+                return FAILURE;
             }
         }
         return SUCCESS;
+    }
+
+    /** Returns false if the record must be left for the next reader. */
+    private boolean show(ConsumerRecord<byte[], byte[]> record, MessageFormatter formatter) throws IOException {
+        messages++;
+        try {
+            formatter.write(record, records);
+        } catch (FormatterUnavailableException e) {
+            messages--;
+            postponed = record;
+            flush();
+            err.println("Stopping before offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
+                    + ". " + e.getMessage());
+            return false;
+        } catch (RuntimeException e) {
+            if (!options.skipOnError) {
+                throw e;
+            }
+            log.error(LOGGER, "Error processing message, skipping this message: ", ShownFailure.of(e));
+        } finally {
+            waiting = null;
+        }
+        return true;
     }
 
     private static Throwable shown(RuntimeException e) {

@@ -68,7 +68,7 @@ public final class ConsoleProducer extends Tool {
                 readerSettings,
                 new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)),
                 terminal ? out : null);
-        MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings) : lines;
+        MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings, err::println) : lines;
         Producer<byte[], byte[]> producer = connect(producerSettings);
         // Sends the typed records even after ctrl-C, if a broker is reachable.
         Thread onExit = new Thread(() -> producer.close(CLOSE_ON_EXIT_MS), "producer-shutdown-hook");

@@ -29,17 +29,23 @@ public final class DefaultMessageFormatter implements MessageFormatter {
     private final Deserializer<?> keyDeserializer;
     private final Deserializer<?> valueDeserializer;
     private final Deserializer<?> headersDeserializer;
-    private final Deserializer<?> usualDeserializer;
+    private final Decoder usualDecoder;
+
+    /** Converts the key or the value of a record into text. Unlike a deserializer, it sees the headers. */
+    @FunctionalInterface
+    interface Decoder {
+        String decode(ConsumerRecord<byte[], byte[]> record, boolean isKey);
+    }
 
     public DefaultMessageFormatter(Map<String, String> settings) {
         this(settings, null);
     }
 
     /**
-     * @param usualDeserializer for keys and values without a deserializer in the settings, but never for nulls. Null to print them
-     *     as they are.
+     * @param usualDecoder for keys and values without a deserializer in the settings, but never for nulls. Null to print them as
+     *     they are.
      */
-    DefaultMessageFormatter(Map<String, String> settings, Deserializer<?> usualDeserializer) {
+    DefaultMessageFormatter(Map<String, String> settings, Decoder usualDecoder) {
         this.settings = settings;
         this.printTimestamp = isTrue("print.timestamp", false);
         this.printKey = isTrue("print.key", false);
@@ -54,7 +60,7 @@ public final class DefaultMessageFormatter implements MessageFormatter {
         this.keyDeserializer = deserializer("key.deserializer");
         this.valueDeserializer = deserializer("value.deserializer");
         this.headersDeserializer = deserializer("headers.deserializer");
-        this.usualDeserializer = usualDeserializer;
+        this.usualDecoder = usualDecoder;
     }
 
     private boolean isTrue(String name, boolean otherwise) {
@@ -101,11 +107,11 @@ public final class DefaultMessageFormatter implements MessageFormatter {
             end(output, printKey || printValue);
         }
         if (printKey) {
-            output.write(shownOrUsual(record.topic(), record.key(), keyDeserializer));
+            output.write(shownOrUsual(record, true));
             end(output, printValue);
         }
         if (printValue) {
-            output.write(shownOrUsual(record.topic(), record.value(), valueDeserializer));
+            output.write(shownOrUsual(record, false));
             output.write(lineSeparator);
         }
     }
@@ -129,8 +135,12 @@ public final class DefaultMessageFormatter implements MessageFormatter {
         }
     }
 
-    private byte[] shownOrUsual(String topic, byte[] data, Deserializer<?> deserializer) {
-        return shown(topic, data, deserializer == null && data != null ? usualDeserializer : deserializer);
+    private byte[] shownOrUsual(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
+        byte[] data = isKey ? record.key() : record.value();
+        Deserializer<?> deserializer = isKey ? keyDeserializer : valueDeserializer;
+        return deserializer == null && data != null && usualDecoder != null
+                ? bytes(usualDecoder.decode(record, isKey))
+                : shown(record.topic(), data, deserializer);
     }
 
     /** A null is passed to the deserializer as the literal that represents it, like in Kafka's formatter. */

@@ -3,9 +3,9 @@ package io.barnabas.tools;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.common.record.TimestampType;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The formatters of the console consumer, under the class names that users know. */
 public final class MessageFormatters {
@@ -31,14 +31,15 @@ public final class MessageFormatters {
     /**
      * Returns the formatter with this name. Null means the default one.
      *
+     * @param notices gets lines for standard error
      * @throws UsageException when there is none of that name
      */
-    public static MessageFormatter named(String given, Map<String, String> settings, PrintStream err) {
-        String name = given == null ? DEFAULT : current(given, err);
+    public static MessageFormatter named(String given, Map<String, String> settings, Consumer<String> notices) {
+        String name = given == null ? DEFAULT : current(given, notices);
         return switch (name) {
             case DEFAULT -> new DefaultMessageFormatter(settings);
             case LOGGING -> logging(new DefaultMessageFormatter(settings));
-            case AVRO -> AvroMessageFormatter.create(settings);
+            case AVRO -> AvroMessageFormatter.create(settings, notices);
             case NO_OP -> (record, output) -> {};
             case OFFSETS -> CoordinatorJsonFormatter.offsets();
             case GROUPS -> CoordinatorJsonFormatter.groups();
@@ -51,7 +52,7 @@ public final class MessageFormatters {
     }
 
     /** Maps an old class name to the current one. The old formatters of internal topics keep their names. */
-    private static String current(String name, PrintStream err) {
+    private static String current(String name, Consumer<String> notices) {
         String now =
                 switch (name) {
                     case "kafka.tools.DefaultMessageFormatter" -> DEFAULT;
@@ -65,7 +66,7 @@ public final class MessageFormatters {
         if (now.equals(name)) {
             return name;
         }
-        err.println("WARNING: " + name + " is deprecated and will be removed in the next major release. Please use "
+        notices.accept("WARNING: " + name + " is deprecated and will be removed in the next major release. Please use "
                 + now + " instead");
         return name.startsWith("kafka.coordinator.") ? name : now;
     }

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.SerializationException;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.TimestampType;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -22,14 +23,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AvroMessagesTest {
     private static final String FORMATTER = "io.confluent.kafka.formatter.AvroMessageFormatter";
+    private static final UUID GUID = new UUID(1, 2);
 
     private final List<String> requests = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    /** The errors with which the next requests are answered. */
+    private final Queue<Integer> errors = new ConcurrentLinkedQueue<>();
+
+    private List<Header> headers = List.of();
     private HttpServer registry;
 
     /** A registry with one schema. */
@@ -38,8 +49,12 @@ class AvroMessagesTest {
         registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         registry.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().toString());
-            byte[] answer = "{\"id\":7,\"schema\":\"\\\"string\\\"\"}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
+            Integer error = errors.poll();
+            byte[] answer = (error == null
+                            ? "{\"id\":7,\"guid\":\"" + GUID + "\",\"schema\":\"\\\"string\\\"\"}"
+                            : "{\"error_code\":" + error + ",\"message\":\"Failed.\"}")
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(error == null ? 200 : error / 100, answer.length);
             exchange.getResponseBody().write(answer);
             exchange.close();
         });
@@ -62,14 +77,16 @@ class AvroMessagesTest {
     private MessageReader reader(String input, String... pairs) throws IOException {
         Map<String, String> settings = settings(pairs);
         return new AvroMessageReader(
-                new LineMessageReader("t", settings, new BufferedReader(new StringReader(input)), null), settings);
+                new LineMessageReader("t", settings, new BufferedReader(new StringReader(input)), null),
+                settings,
+                notices::add);
     }
 
     private String formatted(byte[] key, byte[] value, String... pairs) throws IOException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        MessageFormatters.named(FORMATTER, settings(pairs), System.err)
+        output.reset();
+        MessageFormatters.named(FORMATTER, settings(pairs), notices::add)
                 .write(
-                        new ConsumerRecord<>("t", 0, 0, 0, TimestampType.CREATE_TIME, 0, 0, key, value, List.of(), 0),
+                        new ConsumerRecord<>("t", 0, 0, 0, TimestampType.CREATE_TIME, 0, 0, key, value, headers, 0),
                         output);
         return output.toString(StandardCharsets.UTF_8);
     }
@@ -133,6 +150,60 @@ class AvroMessagesTest {
         assertTrue(assertThrows(SerializationException.class, () -> formatted(null, new byte[] {'k'}))
                 .getMessage()
                 .contains("set --property key.deserializer="));
+    }
+
+    @Test
+    void shouldWriteAndReadGuidsInHeaders() throws IOException {
+        // Given
+        String inHeader = ".schema.id.serializer=io.confluent.kafka.serializers.schema.id.HeaderSchemaIdSerializer";
+
+        // When
+        ProducerRecord<byte[], byte[]> record = reader(
+                        "__value_schema_id:old\t\"k\"\t\"a\"",
+                        "parse.headers=true",
+                        "parse.key=true",
+                        "key.schema.id=7",
+                        "value.schema=\"string\"",
+                        "key" + inHeader,
+                        "value" + inHeader)
+                .read();
+
+        // Then
+        headers = record.headers();
+        assertEquals(
+                List.of("__key_schema_id", "__value_schema_id"),
+                headers.stream().map(Header::key).toList());
+        assertArrayEquals(new byte[] {2, 'a'}, record.value());
+        assertEquals(
+                "\"k\"\t" + GUID + "\t\"a\"\t" + GUID + "\n",
+                formatted(record.key(), record.value(), "print.key=true", "print.schema.ids=true"));
+    }
+
+    @Test
+    void shouldWaitForTheRegistry() throws IOException {
+        errors.add(50_003);
+        byte[] value = reader("\"a\"", "value.schema=\"string\"").read().value();
+        errors.add(50_003);
+
+        assertEquals("\"a\"\n", formatted(null, value));
+        assertEquals(
+                2,
+                notices.stream()
+                        .filter("Failed. Retrying for up to 120 s."::equals)
+                        .count());
+    }
+
+    @Test
+    void shouldBlameTheRecordOnlyIfItsSchemaIsUnknown() {
+        byte[] data = {0, 0, 0, 0, 7, 2, 'a'};
+        errors.addAll(List.of(40_403, 40_301, 50_003));
+
+        assertThrows(SerializationException.class, () -> formatted(null, data));
+        assertThrows(FormatterUnavailableException.class, () -> formatted(null, data));
+        assertThrows(
+                FormatterUnavailableException.class,
+                () -> formatted(null, data, "schema.registry.wait.ms=0", "print.offset=true"));
+        assertEquals(0, output.size());
     }
 
     @Test

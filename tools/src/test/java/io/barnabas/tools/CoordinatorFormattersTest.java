@@ -63,7 +63,7 @@ class CoordinatorFormattersTest {
     @ParameterizedTest
     @MethodSource("cases")
     void shouldShowWhatApachesFormatterShows(Case expected) throws IOException {
-        MessageFormatter formatter = MessageFormatters.named(expected.formatter(), null, System.err);
+        MessageFormatter formatter = MessageFormatters.named(expected.formatter(), null, System.err::println);
         ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
                 "t", 0, 0, -1, TimestampType.NO_TIMESTAMP_TYPE, 0, 0, expected.key(), expected.value(), List.of(), 0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
