@@ -3,12 +3,16 @@ package io.barnabas.tests.conformance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.tests.integration.Installation;
+import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;
 import io.barnabas.tests.integration.SchemaRegistries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +31,14 @@ class SchemaRegistryClientsIT {
 
     @BeforeAll
     static void start() {
-        server = Server.start(Server.Broker.BARNABAS, work);
+        int port = Ports.free();
+        server = Server.start(
+                Server.Broker.BARNABAS,
+                work,
+                "",
+                cluster -> List.of("confluent.schema.registry.url=http://127.0.0.1:" + port));
         registries = new SchemaRegistries(work);
-        registries.start(server.bootstrap());
+        registries.start(server.bootstrap(), Map.of(), port);
     }
 
     @AfterAll
@@ -49,7 +58,9 @@ class SchemaRegistryClientsIT {
         List<String> command = new ArrayList<>(program.command());
         String prefix = program.client().split(" ")[0];
         command.addAll(List.of(server.bootstrap(), registries.url(0), prefix));
-        try (RunningProcess process = RunningProcess.start(program.client(), work, program.environment(), command)) {
+        Map<String, String> environment = new HashMap<>(program.environment());
+        environment.put("BARNABAS_HOME", Installation.HOME.toString());
+        try (RunningProcess process = RunningProcess.start(program.client(), work, environment, command)) {
             assertEquals(0, process.awaitExit(LIMIT), process::transcript);
         }
     }

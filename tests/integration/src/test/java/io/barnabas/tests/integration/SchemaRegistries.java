@@ -35,8 +35,13 @@ public final class SchemaRegistries implements AutoCloseable {
 
     /** @param client security settings of a Kafka client, without the prefix {@code kafkastore.} */
     int start(String bootstrap, Map<String, String> client) {
+        return start(bootstrap, client, Ports.free());
+    }
+
+    /** Starts one on a port that a broker knows already. */
+    public int start(String bootstrap, Map<String, String> client, int port) {
         int number = urls.size();
-        String url = "http://127.0.0.1:" + Ports.free();
+        String url = "http://127.0.0.1:" + port;
         String protocol = client.getOrDefault("security.protocol", "PLAINTEXT");
         List<String> lines = new ArrayList<>(
                 List.of("listeners=" + url, "kafkastore.bootstrap.servers=" + protocol + "://" + bootstrap));
