@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public final class SchemaRegistries implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(40);
-    private static final Pattern ID = Pattern.compile("\\{\"id\":(\\d+)}");
+    private static final Pattern ID = Pattern.compile("\\{\"id\":(\\d+).*}");
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final Path work;
