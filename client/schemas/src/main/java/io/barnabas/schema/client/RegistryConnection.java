@@ -9,6 +9,8 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -71,17 +73,11 @@ final class RegistryConnection {
                     notices.accept(e.getMessage() + " Retrying for up to " + patience.toSeconds() + " s.");
                 }
                 hasWaited = true;
-                backOff(backoffMs, e);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(backoffMs));
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
             }
-        }
-    }
-
-    private static void backOff(long ms, SchemaRegistryException failure) {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failure;
         }
     }
 
