@@ -16,11 +16,19 @@ import org.apache.flink.table.data.RowData;
  * that windows end without further records. A partition that has been empty for a while does not hold back the others.
  */
 final class QuietWatermarks implements WatermarkGenerator<RowData>, WatermarkOutput {
+    /**
+     * Flink asks five times a second. After a longer pause, such as a wait for the registry, the partition was not quiet: its
+     * records were not read. They would be late if the pause counted.
+     */
+    private static final long MAX_STEP_MS = 1000;
+
     private final WatermarkGenerator<RowData> records;
     private final InstantSource clock;
     private final long emptyForMs;
-    /** When the last record arrived. Until then, when this object was made. */
-    private long lastRecordMs;
+    /** When the quiet time was last counted or reset. */
+    private long countedMs;
+    /** The time since the last record. Until then, since this object was made. */
+    private long quietMs;
     /** The time of the last record, less the allowed delay. */
     private long recordTime = Long.MIN_VALUE;
 
@@ -29,7 +37,7 @@ final class QuietWatermarks implements WatermarkGenerator<RowData>, WatermarkOut
         this.records = records;
         this.emptyForMs = emptyFor.toMillis();
         this.clock = clock;
-        this.lastRecordMs = clock.millis();
+        this.countedMs = clock.millis();
     }
 
     private record Strategy(WatermarkStrategy<RowData> records, Duration emptyFor)
@@ -55,13 +63,16 @@ final class QuietWatermarks implements WatermarkGenerator<RowData>, WatermarkOut
     @Override
     public void onEvent(RowData event, long eventTimestamp, WatermarkOutput output) {
         records.onEvent(event, eventTimestamp, this);
-        lastRecordMs = clock.millis();
+        countedMs = clock.millis();
+        quietMs = 0;
     }
 
     @Override
     public void onPeriodicEmit(WatermarkOutput output) {
         records.onPeriodicEmit(this);
-        long quietMs = clock.millis() - lastRecordMs;
+        long nowMs = clock.millis();
+        quietMs += Math.min(nowMs - countedMs, MAX_STEP_MS);
+        countedMs = nowMs;
         if (recordTime != Long.MIN_VALUE) {
             output.emitWatermark(new Watermark(recordTime + quietMs));
         } else if (quietMs >= emptyForMs) {

@@ -66,11 +66,25 @@ class QuietWatermarksTest {
     }
 
     @Test
+    void shouldNotGoOnWhileTheSourceWaitsForTheRegistry() {
+        // Given
+        watermarks.onEvent(null, 500, output);
+
+        // When
+        nowMs += 60_000;
+        watermarks.onPeriodicEmit(output);
+
+        // Then
+        assertEquals(List.of("1500"), emitted);
+    }
+
+    @Test
     void shouldNotHoldBackOthersWhenEmpty() {
         // When
-        watermarks.onPeriodicEmit(output);
-        nowMs += EMPTY_FOR.toMillis();
-        watermarks.onPeriodicEmit(output);
+        for (int second = 0; second <= EMPTY_FOR.toSeconds(); second++) {
+            watermarks.onPeriodicEmit(output);
+            nowMs += 1000;
+        }
 
         // Then
         assertEquals(List.of("idle"), emitted);
