@@ -24,9 +24,9 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-schemas</artifactId>
       <exclusions>
-        <!-- Flink's component has the libraries, and only Avro is supported. -->
+        <!-- Flink's component has these. -->
         <exclusion>
-          <groupId>*</groupId>
+          <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -64,19 +64,8 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.flink</groupId>
-      <artifactId>flink-avro</artifactId>
-      <version>${flink.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.avro</groupId>
-      <artifactId>avro</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import java.io.Serializable;
 import java.util.UUID;
 
 /**
@@ -8,7 +9,7 @@ import java.util.UUID;
  * @param id 0 if there is a GUID
  * @param guid null if there is an id
  */
-public record SchemaId(int id, UUID guid) {
+public record SchemaId(int id, UUID guid) implements Serializable {
     public static SchemaId of(int id) {
         return new SchemaId(id, null);
     }

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.luben.zstd.Zstd;
-import io.barnabas.schema.SchemaText;
+import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jpountz.lz4.LZ4Factory;
-import org.apache.avro.Schema;
 import org.apache.flink.api.common.RuntimeExecutionMode;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.CoreOptions;
@@ -23,7 +24,6 @@ import org.apache.flink.configuration.RestOptions;
 import org.apache.flink.configuration.TaskManagerOptions;
 import org.apache.flink.connector.base.source.reader.SourceReaderBase;
 import org.apache.flink.connector.kafka.source.KafkaSource;
-import org.apache.flink.formats.avro.AvroToRowDataConverters;
 import org.apache.flink.table.api.config.ExecutionConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
@@ -43,7 +43,7 @@ final class FlinkSettings {
 
     private FlinkSettings() {}
 
-    static Configuration of(SqlOptions options) {
+    static Configuration of(SqlOptions options) throws IOException {
         Configuration settings = new Configuration();
         if (options.untilNow) {
             settings.set(ExecutionOptions.RUNTIME_MODE, RuntimeExecutionMode.BATCH);
@@ -75,7 +75,7 @@ final class FlinkSettings {
         settings.set(TaskManagerOptions.MANAGED_MEMORY_SIZE, MANAGED_MEMORY);
     }
 
-    private static void remote(Configuration settings, String address) {
+    private static void remote(Configuration settings, String address) throws IOException {
         int colon = address.lastIndexOf(':');
         if (colon < 0) {
             throw new IllegalArgumentException(
@@ -85,34 +85,31 @@ final class FlinkSettings {
         settings.set(RestOptions.ADDRESS, address.substring(0, colon));
         settings.set(RestOptions.PORT, Integer.parseInt(address.substring(colon + 1)));
         // The jars that a Flink cluster does not have itself.
-        settings.set(
-                PipelineOptions.JARS,
-                Stream.of(
-                                FlinkSettings.class,
-                                SchemaText.class,
-                                KafkaSource.class,
-                                SourceReaderBase.class,
-                                KafkaConsumer.class,
-                                LZ4Factory.class,
-                                Snappy.class,
-                                Zstd.class,
-                                AvroToRowDataConverters.class,
-                                Schema.class,
-                                ObjectMapper.class,
-                                JsonFactory.class,
-                                JsonCreator.class)
-                        .map(FlinkSettings::jar)
-                        .distinct()
-                        .toList());
+        Stream<Path> ofFlink = Stream.of(
+                        KafkaSource.class,
+                        SourceReaderBase.class,
+                        KafkaConsumer.class,
+                        LZ4Factory.class,
+                        Snappy.class,
+                        Zstd.class,
+                        ObjectMapper.class,
+                        JsonFactory.class,
+                        JsonCreator.class)
+                .map(FlinkSettings::jar);
+        try (Stream<Path> ours = Files.list(jar(FlinkSettings.class).getParent())) {
+            settings.set(
+                    PipelineOptions.JARS,
+                    Stream.concat(ours.filter(file -> file.toString().endsWith(".jar")), ofFlink)
+                            .map(file -> file.toUri().toString())
+                            .distinct()
+                            .toList());
+        }
     }
 
-    private static String jar(Class<?> type) {
+    private static Path jar(Class<?> type) {
         try {
-            return type.getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI()
-                    .toString();
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException("The place of a jar is not a URI", e);
         }

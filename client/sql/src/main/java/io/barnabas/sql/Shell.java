@@ -54,6 +54,7 @@ final class Shell {
         for (String statement : Statements.split(text)) {
             try {
                 runner.run(statement);
+                runner.watchInserts();
             } catch (Exception e) {
                 SqlErrors.print(e, System.err);
                 return;

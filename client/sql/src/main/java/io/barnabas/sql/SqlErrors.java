@@ -1,5 +1,6 @@
 package io.barnabas.sql;
 
+import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.sql.catalog.UnreadableTopicException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -18,7 +19,7 @@ final class SqlErrors {
     private SqlErrors() {}
 
     /** Prints an explanation. The stack trace is in the log, which {@code --debug} shows. */
-    static void print(Exception failure, PrintStream err) {
+    static void print(Throwable failure, PrintStream err) {
         err.println(explain(failure));
         LOGGER.error("A statement failed", failure);
     }
@@ -38,7 +39,7 @@ final class SqlErrors {
                         context.getPosLine(),
                         context.getPosColumn(),
                         context.getCause().getMessage());
-            } else if (cause instanceof UnreadableTopicException) {
+            } else if (cause instanceof UnreadableTopicException || cause instanceof SchemaRegistryException) {
                 return cut(cause.getMessage());
             } else if (cause instanceof TimeoutException) {
                 return "The brokers do not answer: " + cause.getMessage();

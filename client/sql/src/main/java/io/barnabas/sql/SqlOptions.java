@@ -33,8 +33,14 @@ final class SqlOptions {
     @Option(
             names = "--schema-registry",
             paramLabel = "URL",
-            description = "The registry for topics with Avro. Default: http://localhost:8081.")
+            description = "The registry for topics with schemas. Default: http://localhost:8081.")
     String schemaRegistry;
+
+    @Option(
+            names = "--registry-wait",
+            paramLabel = "SECONDS",
+            description = "How long a statement waits for a registry that is away. Default: ${DEFAULT-VALUE}.")
+    int registryWaitSeconds = 300;
 
     @Option(
             names = "--flink",
@@ -98,6 +104,7 @@ final class SqlOptions {
     void check() {
         checkPositive("--max-rows", maxRows);
         checkPositive("--time-limit", timeLimitSeconds);
+        checkPositive("--registry-wait", registryWaitSeconds);
         checkPositive("--max-delay", maxDelaySeconds);
     }
 
@@ -127,6 +134,7 @@ final class SqlOptions {
         Map<String, String> settings = new HashMap<>();
         settings.put("bootstrap.servers", "localhost:9092");
         settings.put("schema.registry.url", "http://localhost:8081");
+        settings.put("isolation.level", "read_committed");
         files.stringPropertyNames().forEach(name -> settings.put(name, files.getProperty(name)));
         if (bootstrapServer != null) {
             settings.put("bootstrap.servers", bootstrapServer);

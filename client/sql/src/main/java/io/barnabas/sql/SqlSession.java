@@ -3,6 +3,7 @@ package io.barnabas.sql;
 import io.barnabas.sql.catalog.KafkaTopics;
 import io.barnabas.sql.catalog.TopicCatalog;
 import io.barnabas.sql.connector.ConnectorSettings;
+import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.planner.InterimWindows;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class SqlSession implements AutoCloseable {
         Map<String, String> client = options.clientSettings();
         ConnectorSettings settings = new ConnectorSettings(
                 client,
-                client,
+                new Registry(client, Duration.ofSeconds(options.registryWaitSeconds)),
                 options.latest ? ConnectorSettings.Start.LATEST : ConnectorSettings.Start.BEGINNING,
                 options.untilNow,
                 EMPTY_FOR_FINAL);

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,7 +38,10 @@ final class StatementRunner {
     });
 
     /** INSERT statements that this process runs. */
-    private final List<JobClient> inserts = new ArrayList<>();
+    private final List<CompletableFuture<?>> inserts = new ArrayList<>();
+
+    /** The thread that starts a statement, or null. It may wait for the registry. */
+    private Thread starter;
 
     private volatile ResultPrinter printer;
     private volatile JobClient query;
@@ -58,7 +62,7 @@ final class StatementRunner {
 
     void run(String statement) throws Exception {
         SqlSession.Kind kind = SqlSession.Kind.of(statement);
-        TableResult result = session.execute(statement);
+        TableResult result = start(statement);
         if (kind == SqlSession.Kind.INSERT) {
             insert(result.getJobClient().orElseThrow());
         } else if (result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT) {
@@ -66,9 +70,24 @@ final class StatementRunner {
         }
     }
 
+    private TableResult start(String statement) {
+        setStarter(Thread.currentThread());
+        try {
+            return session.execute(statement);
+        } finally {
+            setStarter(null);
+            // The interrupt was meant for this statement only.
+            Thread.interrupted();
+        }
+    }
+
+    private synchronized void setStarter(Thread thread) {
+        starter = thread;
+    }
+
     private void insert(JobClient job) {
         if (options.flink == null) {
-            inserts.add(job);
+            inserts.add(job.getJobExecutionResult());
         } else {
             err.println("The job " + job.getJobID() + " runs on the Flink cluster until it is cancelled there.");
         }
@@ -100,7 +119,10 @@ final class StatementRunner {
     }
 
     /** Ends the query that runs. */
-    void cancel() {
+    synchronized void cancel() {
+        if (starter != null) {
+            starter.interrupt();
+        }
         JobClient running = query;
         if (running != null) {
             cancelled = true;
@@ -141,12 +163,22 @@ final class StatementRunner {
         });
     }
 
-    /** Waits for the end of the INSERT statements. Most of them run until the process ends. */
-    void awaitInserts() throws ExecutionException, InterruptedException {
-        for (JobClient job : inserts) {
-            job.getJobExecutionResult().get();
-        }
+    /** Prints the failures of the INSERT statements so far when they happen, for a caller that does not wait. */
+    void watchInserts() {
+        inserts.forEach(insert -> insert.exceptionally(failure -> {
+            SqlErrors.print(failure, err);
+            return null;
+        }));
         inserts.clear();
+    }
+
+    /** Waits until all INSERT statements have ended, or one has failed. Most of them run until the process ends. */
+    void awaitInserts() throws ExecutionException, InterruptedException {
+        while (!inserts.isEmpty()) {
+            CompletableFuture.anyOf(inserts.toArray(CompletableFuture<?>[]::new))
+                    .get();
+            inserts.removeIf(insert -> insert.isDone() && !insert.isCompletedExceptionally());
+        }
         finish();
     }
 }

@@ -44,7 +44,13 @@ class SqlOptionsTest {
         Path file = Files.writeString(folder.resolve("c"), "bootstrap.servers=file:1\nschema.registry.url=http://file");
 
         assertEquals(
-                Map.of("bootstrap.servers", "option:1", "schema.registry.url", "http://file"),
+                Map.of(
+                        "bootstrap.servers",
+                        "option:1",
+                        "schema.registry.url",
+                        "http://file",
+                        "isolation.level",
+                        "read_committed"),
                 parsed("--bootstrap-server", "option:1", "--command-config", file.toString())
                         .clientSettings());
     }

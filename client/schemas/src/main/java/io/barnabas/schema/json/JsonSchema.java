@@ -1,5 +1,6 @@
 package io.barnabas.schema.json;
 
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
@@ -29,6 +30,16 @@ public final class JsonSchema implements ParsedSchema {
             referenced.put(document.getKey(), JsonText.read(document.getValue()));
         }
         return new JsonSchema(JsonText.read(text.text()), referenced);
+    }
+
+    /** The document itself. The caller must not change it. */
+    public JsonNode root() {
+        return root;
+    }
+
+    /** Finds the target of the {@code $ref} in a part of this document or of one that it uses, or else a missing node. */
+    public UnaryOperator<JsonNode> newReferenceResolver() {
+        return new Documents(root, referenced, new Budget())::target;
     }
 
     @Override

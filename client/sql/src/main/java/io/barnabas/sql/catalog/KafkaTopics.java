@@ -1,5 +1,6 @@
 package io.barnabas.sql.catalog;
 
+import io.barnabas.sql.connector.SchemaHeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,7 +81,7 @@ public final class KafkaTopics implements Topics {
         consumer.unsubscribe();
         return records.stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .map(ConsumerRecord::value)
+                .map(SchemaHeader::value)
                 .toList();
     }
 

@@ -1,8 +1,5 @@
 package io.barnabas.sql.catalog;
 
-import io.barnabas.schema.SchemaText;
-import io.barnabas.schema.SchemaType;
-import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.connector.RecordColumn;
 import io.barnabas.sql.connector.TopicTableFactory;
@@ -16,8 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.avro.Schema;
-import org.apache.flink.formats.avro.typeutils.AvroSchemaConverter;
+import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.catalog.CatalogBaseTable;
 import org.apache.flink.table.catalog.CatalogTable;
 import org.apache.flink.table.catalog.GenericInMemoryCatalog;
@@ -55,7 +51,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         super(NAME, DATABASE);
         this.topics = topics;
         this.settings = settings;
-        this.detector = new FormatDetector(settings.registry());
+        this.detector = new FormatDetector(settings.registry()::byId);
         this.maxDelay = maxDelay;
     }
 
@@ -137,8 +133,8 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
                 .build();
     }
 
-    private org.apache.flink.table.api.Schema schema(TopicFormat format) {
-        var schema = org.apache.flink.table.api.Schema.newBuilder();
+    private Schema schema(TopicFormat format) {
+        Schema.Builder schema = Schema.newBuilder();
         RowType columns = format.columns();
         columns.getFields()
                 .forEach(field ->
@@ -182,22 +178,25 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         }
         RowType row =
                 (RowType) resolved.getResolvedSchema().toPhysicalRowDataType().getLogicalType();
-        declare(path.getObjectName(), row, "avro".equals(table.getOptions().get("format")));
+        String format = table.getOptions().getOrDefault("format", "json");
+        if (!format.equals("json") && !format.equals("avro")) {
+            throw new CatalogException("The format of a new table can be 'json' or 'avro', not '" + format + "'");
+        }
+        declare(path.getObjectName(), row, format.equals("avro"));
     }
 
     /** Creates a topic, or gives columns to an empty one. */
     public void declare(String topic, RowType row, boolean avro) {
-        TopicFormat.AvroText schema = null;
-        if (avro) {
-            Schema text = AvroSchemaConverter.convertToSchema(row.copy(false), false);
-            int id = new SchemaRegistryClient(settings.registry())
-                    .register(topic + "-value", SchemaText.of(SchemaType.AVRO, text.toString()));
-            schema = new TopicFormat.AvroText(id, text.toString());
+        TopicFormat format;
+        try {
+            format = avro ? TopicFormat.declared(row, topic, settings.registry()) : TopicFormat.declared(row);
+        } catch (IOException e) {
+            throw new UnreadableTopicException(topic, e);
         }
         if (!names().contains(topic)) {
             topics.create(topic);
         }
-        declared.put(topic, TopicFormat.declared(row, schema));
+        declared.put(topic, format);
         refresh();
     }
 

@@ -8,7 +8,7 @@ public interface Topics extends AutoCloseable {
     /** The topics that the user may see. */
     Set<String> names();
 
-    /** Some values of a topic, the newest last. Deletions are left out. */
+    /** Some values of a topic, the newest last. The id of a schema is in front of each. Deletions are left out. */
     List<byte[]> sample(String topic);
 
     /** Creates a topic with the broker's defaults. */

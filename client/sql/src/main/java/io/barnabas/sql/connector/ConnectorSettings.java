@@ -1,5 +1,6 @@
 package io.barnabas.sql.connector;
 
+import io.barnabas.sql.format.Registry;
 import java.time.Duration;
 import java.util.Map;
 
@@ -7,13 +8,12 @@ import java.util.Map;
  * The connection settings of queries, and the range of records that they read.
  *
  * @param client settings of Kafka's clients, with the bootstrap servers
- * @param registry settings of the schema registry's client
  * @param start where queries begin to read
  * @param bounded whether queries end at the records that are the last when they start
  * @param emptyFor how long a partition without records holds back the time of the others. Interim results need only a short time.
  */
 public record ConnectorSettings(
-        Map<String, String> client, Map<String, String> registry, Start start, boolean bounded, Duration emptyFor) {
+        Map<String, String> client, Registry registry, Start start, boolean bounded, Duration emptyFor) {
     public enum Start {
         BEGINNING,
         LATEST
@@ -21,7 +21,6 @@ public record ConnectorSettings(
 
     public ConnectorSettings {
         client = Map.copyOf(client);
-        registry = Map.copyOf(registry);
     }
 
     public ConnectorSettings withEmptyFor(Duration time) {

@@ -1,12 +1,11 @@
 package io.barnabas.sql.connector;
 
-import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.format.TimeForm;
 import io.barnabas.sql.format.TopicFormat;
 import io.barnabas.sql.format.ValueReader;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.apache.flink.api.common.serialization.DeserializationSchema;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
@@ -17,13 +16,16 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Converts records to rows. Records that cannot be read are counted and skipped, and so are deletions, which have no value. */
+/**
+ * Converts records to rows. Records that can never be read are counted and skipped. A failure of the registry ends the statement
+ * instead. Deletions have no value and are no rows.
+ */
 final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private static final long serialVersionUID = 1;
 
     private final TopicFormat format;
     private final List<RecordColumn> recordColumns;
-    private final Map<String, String> registry;
+    private final Registry registry;
     private final TypeInformation<RowData> type;
 
     private transient ValueReader values;
@@ -33,10 +35,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
 
     /** @param recordColumns they follow those of the value */
     RecordReader(
-            TopicFormat format,
-            List<RecordColumn> recordColumns,
-            Map<String, String> registry,
-            TypeInformation<RowData> type) {
+            TopicFormat format, List<RecordColumn> recordColumns, Registry registry, TypeInformation<RowData> type) {
         this.format = format;
         this.recordColumns = List.copyOf(recordColumns);
         this.registry = registry;
@@ -45,7 +44,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
 
     @Override
     public void open(DeserializationSchema.InitializationContext context) {
-        values = format.newReader(registry);
+        values = format.newReader(registry::byId);
         RowType row = format.row();
         fields = new RowData.FieldGetter[row.getFieldCount()];
         for (int i = 0; i < fields.length; i++) {
@@ -62,8 +61,8 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         }
         RowData value;
         try {
-            value = values.read(record.value());
-        } catch (IOException | SchemaRegistryException e) {
+            value = values.read(format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record));
+        } catch (IOException e) {
             skipped.inc();
             String place = "offset " + record.offset() + " of partition " + record.partition() + ": " + e.getMessage();
             SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, 0, place));

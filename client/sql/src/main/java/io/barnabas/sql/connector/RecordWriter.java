@@ -1,7 +1,10 @@
 package io.barnabas.sql.connector;
 
+import io.barnabas.schema.serde.SchemaPrefix;
+import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.format.RowWriter;
 import io.barnabas.sql.format.TopicFormat;
+import java.util.List;
 import org.apache.flink.api.common.serialization.SerializationSchema;
 import org.apache.flink.connector.kafka.sink.KafkaRecordSerializationSchema;
 import org.apache.flink.table.connector.RuntimeConverter;
@@ -10,6 +13,8 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.Row;
 import org.apache.flink.types.RowKind;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 
 /** Converts rows to records. A changed row becomes a new record. A row that is removed later stays in the topic. */
 final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
@@ -18,20 +23,22 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     private final String topic;
     private final TopicFormat format;
     private final DataStructureConverter converter;
+    private final Registry registry;
 
     private transient RowWriter values;
 
     /** @param converter converts Flink's internal data with the type {@link TopicFormat#row} */
-    RecordWriter(String topic, TopicFormat format, DataStructureConverter converter) {
+    RecordWriter(String topic, TopicFormat format, DataStructureConverter converter, Registry registry) {
         this.topic = topic;
         this.format = format;
         this.converter = converter;
+        this.registry = registry;
     }
 
     @Override
     public void open(SerializationSchema.InitializationContext context, KafkaSinkContext sinkContext) {
         converter.open(RuntimeConverter.Context.create(RecordWriter.class.getClassLoader()));
-        values = new RowWriter(format, row -> (Row) converter.toExternal(row));
+        values = new RowWriter(format, row -> (Row) converter.toExternal(row), registry::byId);
     }
 
     @Override
@@ -40,6 +47,8 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
             return null;
         }
         Long eventTime = timestamp == null || timestamp < 0 ? null : timestamp;
-        return new ProducerRecord<>(topic, null, eventTime, null, values.write(row));
+        byte[] schema = values.schemaHeader();
+        List<Header> headers = schema == null ? null : List.of(new RecordHeader(SchemaPrefix.VALUE_HEADER, schema));
+        return new ProducerRecord<>(topic, null, eventTime, null, values.write(row), headers);
     }
 }

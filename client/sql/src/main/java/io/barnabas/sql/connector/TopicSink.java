@@ -1,5 +1,6 @@
 package io.barnabas.sql.connector;
 
+import io.barnabas.sql.format.RowWriter;
 import io.barnabas.sql.format.TopicFormat;
 import java.util.Properties;
 import org.apache.flink.connector.base.DeliveryGuarantee;
@@ -18,6 +19,11 @@ final class TopicSink implements DynamicTableSink {
     private final ConnectorSettings settings;
 
     TopicSink(String topic, TopicFormat format, ConnectorSettings settings) {
+        if (!RowWriter.canWrite(format)) {
+            throw new IllegalArgumentException(
+                    "INSERT cannot write to the topic " + topic
+                            + ", because its records have schemas of JSON Schema or Protobuf. It writes Avro, plain JSON and text");
+        }
         this.topic = topic;
         this.format = format;
         this.settings = settings;
@@ -37,7 +43,8 @@ final class TopicSink implements DynamicTableSink {
         RecordWriter writer = new RecordWriter(
                 topic,
                 format,
-                context.createDataStructureConverter(TypeConversions.fromLogicalToDataType(format.row())));
+                context.createDataStructureConverter(TypeConversions.fromLogicalToDataType(format.row())),
+                settings.registry());
         Properties client = new Properties();
         client.putAll(settings.client());
         return SinkV2Provider.of(KafkaSink.<RowData>builder()

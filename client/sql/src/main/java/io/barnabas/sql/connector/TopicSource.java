@@ -97,7 +97,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
                                 ? OffsetsInitializer.earliest()
                                 : OffsetsInitializer.latest())
                 .setProperties(client);
-        return (settings.bounded() ? builder.setBounded(OffsetsInitializer.latest()) : builder).build();
+        return (settings.bounded() ? builder.setBounded(new EndOffsets(settings.client())) : builder).build();
     }
 
     @Override

@@ -1,42 +1,66 @@
 package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
-import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.avro.AvroSchema;
-import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.schema.json.JsonSchema;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.avro.Schema;
-import org.apache.flink.formats.avro.typeutils.AvroSchemaConverter;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.flink.table.data.RowData;
-import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.RowType;
 
-/** Finds the form of a topic's values from some of them. */
+/** Finds the form of a topic's values: the one that most of a sample have. */
 public final class FormatDetector {
-    private static final int SCHEMA_NOT_FOUND = 40403;
+    /** Binary data can look like a different id in each record. */
+    private static final int MAX_UNKNOWN_IDS = 20;
 
-    private final Map<String, String> registry;
+    private final Schemas schemas;
 
-    /** @param registry the settings of its client. The registry is only asked about values with schemas. */
-    public FormatDetector(Map<String, String> registry) {
-        this.registry = Map.copyOf(registry);
+    /** @param registry finds a schema. It is only asked if the values seem to have schemas. */
+    public FormatDetector(Function<SchemaId, SchemaText> registry) {
+        this.schemas = new Schemas(registry);
     }
 
     /**
      * The form of values.
      *
-     * @param values at least one, the newest last
+     * @param values at least one, the newest last. The id of a schema is in front, also if the record has it in a header.
      * @throws IOException if the values need a schema that cannot be used. The message says why.
      */
     public TopicFormat detect(List<byte[]> values) throws IOException {
+        List<byte[]> prefixed = values.stream().filter(SchemaPrefix::isPresent).toList();
+        int plainObjects = objects(values.stream()
+                        .filter(value -> !SchemaPrefix.isPresent(value))
+                        .toList())
+                .size();
+        int rivals = Math.max(plainObjects, values.size() - prefixed.size() - plainObjects);
+        try {
+            List<byte[]> known = prefixed.size() < rivals ? List.of() : withKnownSchema(prefixed);
+            if (!known.isEmpty() && known.size() >= rivals) {
+                return withTime(ofSchema(mostFrequentType(known)), values);
+            }
+        } catch (SchemaRegistryException e) {
+            throw new IOException("its records have schemas. " + e.getMessage(), e);
+        }
+        List<JsonNode> objects = objects(values);
+        return objects.size() * 2 >= values.size()
+                ? withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null, null), values)
+                : TopicFormat.text();
+    }
+
+    private static List<JsonNode> objects(List<byte[]> values) {
         List<JsonNode> objects = new ArrayList<>();
         for (byte[] value : values) {
             try {
@@ -46,52 +70,88 @@ public final class FormatDetector {
                 continue;
             }
         }
-        if (objects.size() * 2 >= values.size()) {
-            return withTime(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null, values);
-        }
-        byte[] newest = values.get(values.size() - 1);
-        SchemaText schema = SchemaPrefix.isPresent(newest) ? schema(SchemaPrefix.schemaId(newest)) : null;
-        return schema == null ? TopicFormat.text() : avro(SchemaPrefix.schemaId(newest), schema, values);
+        return objects;
     }
 
-    /** The schema, or null if the registry does not have it. Then the zero at the beginning of the value is not a header. */
-    private SchemaText schema(SchemaId id) throws IOException {
-        try {
-            return new SchemaRegistryClient(registry).byId(id);
-        } catch (SchemaRegistryException e) {
-            if (e.errorCode() == SCHEMA_NOT_FOUND) {
-                return null;
+    /** Leaves out the values whose first bytes only look like the id of a schema. */
+    private List<byte[]> withKnownSchema(List<byte[]> values) {
+        Map<SchemaId, Long> counts =
+                values.stream().collect(Collectors.groupingBy(SchemaPrefix::schemaId, Collectors.counting()));
+        List<SchemaId> ids = new ArrayList<>(counts.keySet());
+        ids.sort(Comparator.comparing(counts::get, Comparator.reverseOrder()));
+        Set<SchemaId> known = new HashSet<>();
+        for (int i = 0; i < ids.size() && i - known.size() < MAX_UNKNOWN_IDS; i++) {
+            if (schemas.find(ids.get(i)) != null) {
+                known.add(ids.get(i));
             }
-            throw new IOException("its records have schemas. " + e.getMessage(), e);
         }
+        return values.stream()
+                .filter(value -> known.contains(SchemaPrefix.schemaId(value)))
+                .toList();
     }
 
-    private TopicFormat avro(SchemaId id, SchemaText text, List<byte[]> values) throws IOException {
-        if (text.type() != SchemaType.AVRO) {
-            throw new IOException("its records have schemas of the type " + text.type() + ", which is not supported");
-        }
-        try {
-            Schema schema = AvroSchema.parse(text).schema();
-            LogicalType type = AvroSchemaConverter.convertToDataType(schema.toString(), false)
-                    .getLogicalType();
-            if (!(type instanceof RowType row)) {
-                throw new IOException("its values are not Avro records but have the type " + schema.getType());
+    /** The values whose schemas are versions of the most frequent type. */
+    private List<byte[]> mostFrequentType(List<byte[]> values) {
+        return values.stream()
+                .collect(Collectors.groupingBy(this::typeName, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow();
+    }
+
+    private String typeName(byte[] value) {
+        ParsedSchema schema = schemas.get(SchemaPrefix.schemaId(value));
+        return switch (schema.type()) {
+            case AVRO -> "Avro " + ((AvroSchema) schema).schema().getName();
+            case JSON -> "JSON";
+            case PROTOBUF -> "Protobuf";
+        };
+    }
+
+    /** The last record may be from a producer with an older version. GUIDs have no order, so the one that appeared last wins. */
+    private static byte[] withNewestSchema(List<byte[]> values) {
+        Set<SchemaId> seen = new HashSet<>();
+        byte[] newest = values.get(0);
+        for (byte[] value : values) {
+            SchemaId id = SchemaPrefix.schemaId(value);
+            if (seen.add(id)
+                    && (id.guid() != null
+                            || id.id() > SchemaPrefix.schemaId(newest).id())) {
+                newest = value;
             }
-            return withTime(TopicFormat.Kind.AVRO, row, new TopicFormat.AvroText(id.id(), schema.toString()), values);
-        } catch (InvalidSchemaException | UnsupportedOperationException | IllegalArgumentException e) {
-            throw new IOException("the schema " + id + " of its records cannot be used. " + e.getMessage(), e);
         }
+        return newest;
+    }
+
+    private TopicFormat ofSchema(List<byte[]> values) throws IOException {
+        byte[] newest = withNewestSchema(values);
+        SchemaId id = SchemaPrefix.schemaId(newest);
+        ParsedSchema schema = schemas.get(id);
+        return switch (schema.type()) {
+            case AVRO ->
+                new TopicFormat(TopicFormat.Kind.AVRO, AvroTypes.row(((AvroSchema) schema).schema()), id, null);
+            case JSON -> {
+                RowType row = JsonSchemaTypes.row((JsonSchema) schema);
+                yield new TopicFormat(
+                        TopicFormat.Kind.JSON_SCHEMA,
+                        row == null ? JsonTypes.ofObjects(objects(values)) : row,
+                        id,
+                        null);
+            }
+            case PROTOBUF -> throw new IOException("its records have schemas of Protobuf, which is not supported");
+        };
     }
 
     /** Checks whether the field {@code ts} holds a time in all values. */
-    private TopicFormat withTime(TopicFormat.Kind kind, RowType row, TopicFormat.AvroText avro, List<byte[]> values) {
-        TopicFormat format = new TopicFormat(kind, row, avro, null);
+    private TopicFormat withTime(TopicFormat format, List<byte[]> values) {
+        RowType row = format.row();
         int index = row.getFieldIndex(TopicFormat.TIME_FIELD);
         if (index < 0) {
             return format;
         }
         RowData.FieldGetter field = RowData.createFieldGetter(row.getTypeAt(index), index);
-        ValueReader reader = format.newReader(registry);
+        ValueReader reader = format.newReader(schemas);
         TimeForm form = null;
         for (byte[] value : values) {
             Object time;
@@ -107,6 +167,6 @@ public final class FormatDetector {
                 }
             }
         }
-        return new TopicFormat(kind, row, avro, form);
+        return format.withTime(form);
     }
 }

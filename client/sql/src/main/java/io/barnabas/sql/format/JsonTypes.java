@@ -13,6 +13,7 @@ import org.apache.flink.table.types.logical.DoubleType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.NullType;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.VarBinaryType;
 import org.apache.flink.table.types.logical.VarCharType;
 
 /**
@@ -21,9 +22,10 @@ import org.apache.flink.table.types.logical.VarCharType;
  */
 final class JsonTypes {
     static final LogicalType TEXT = VarCharType.STRING_TYPE;
+    static final LogicalType BYTES = new VarBinaryType(VarBinaryType.MAX_LENGTH);
 
     /** A type that no value has contradicted yet. */
-    private static final LogicalType UNKNOWN = new NullType();
+    static final LogicalType UNKNOWN = new NullType();
     /** Numbers from the narrowest type to the widest. */
     private static final List<LogicalType> NUMBERS =
             List.of(new BigIntType(), new DecimalType(DecimalType.MAX_PRECISION, 0), new DoubleType());
@@ -51,7 +53,7 @@ final class JsonTypes {
         });
     }
 
-    private static LogicalType of(JsonNode value, int depth) {
+    static LogicalType of(JsonNode value, int depth) {
         if (depth > MAX_DEPTH) {
             return TEXT;
         }
@@ -85,7 +87,7 @@ final class JsonTypes {
         return number.canConvertToLong() ? new BigIntType() : new DecimalType(DecimalType.MAX_PRECISION, 0);
     }
 
-    private static LogicalType merge(LogicalType a, LogicalType b) {
+    static LogicalType merge(LogicalType a, LogicalType b) {
         if (a.equals(b) || b.equals(UNKNOWN)) {
             return a;
         }
@@ -107,7 +109,7 @@ final class JsonTypes {
         return TEXT;
     }
 
-    private static LogicalType rowOrText(Map<String, LogicalType> fields) {
+    static LogicalType rowOrText(Map<String, LogicalType> fields) {
         return fields.size() >= MAX_FIELDS ? TEXT : new RowType(fields(fields, false));
     }
 
@@ -122,7 +124,7 @@ final class JsonTypes {
     }
 
     /** A field that was always null or empty can hold anything, so it is text. */
-    private static LogicalType complete(LogicalType type) {
+    static LogicalType complete(LogicalType type) {
         if (type.equals(UNKNOWN)) {
             return TEXT;
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.Map;
@@ -52,6 +53,8 @@ public final class RowToJson {
             return array;
         } else if (value instanceof LocalDateTime time) {
             return JSON.textNode(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time));
+        } else if (value instanceof LocalTime time) {
+            return JSON.textNode(DateTimeFormatter.ISO_LOCAL_TIME.format(time));
         }
         return JSON.textNode(value.toString());
     }
@@ -60,10 +63,12 @@ public final class RowToJson {
         if (number instanceof BigDecimal decimal) {
             return JSON.numberNode(decimal);
         }
-        if (number instanceof Double || number instanceof Float) {
-            double value = number.doubleValue();
-            // JSON has no infinite numbers.
-            return Double.isFinite(value) ? JSON.numberNode(value) : JSON.nullNode();
+        // JSON has no infinite numbers. Jackson writes them as text.
+        if (number instanceof Float single) {
+            return JSON.numberNode(single);
+        }
+        if (number instanceof Double) {
+            return JSON.numberNode(number.doubleValue());
         }
         return JSON.numberNode(number.longValue());
     }

@@ -1,17 +1,15 @@
 package io.barnabas.sql.format;
 
+import io.barnabas.schema.SchemaId;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.serde.SchemaPrefix;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericDatumWriter;
-import org.apache.avro.io.BinaryEncoder;
-import org.apache.avro.io.EncoderFactory;
-import org.apache.flink.formats.avro.RowDataToAvroConverters;
-import org.apache.flink.formats.avro.RowDataToAvroConverters.RowDataToAvroConverter;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
@@ -23,24 +21,49 @@ public final class RowWriter {
     private final RowData.FieldGetter[] columns;
     private final Function<RowData, byte[]> encoder;
 
-    /** @param toRow converts Flink's internal data with the type {@link TopicFormat#row} */
-    public RowWriter(TopicFormat format, Function<RowData, Row> toRow) {
+    /**
+     * @param format any for which {@link #canWrite} is true
+     * @param toRow converts Flink's internal data with the type {@link TopicFormat#row}
+     * @param registry finds a schema
+     */
+    public RowWriter(TopicFormat format, Function<RowData, Row> toRow, Function<SchemaId, SchemaText> registry) {
         this.format = format;
         RowType types = format.columns();
         columns = new RowData.FieldGetter[types.getFieldCount()];
         for (int i = 0; i < columns.length; i++) {
             columns[i] = RowData.createFieldGetter(types.getTypeAt(i), i);
         }
+        List<String> names = format.row().getFieldNames();
         encoder = switch (format.kind()) {
-            case JSON ->
-                row -> RowToJson.object(toRow.apply(row), format.row().getFieldNames())
-                        .toString()
-                        .getBytes(StandardCharsets.UTF_8);
-            case AVRO -> avroEncoder(format);
             case TEXT -> row -> row.isNullAt(0) ? null : row.getString(0).toBytes();
+            case JSON ->
+                row -> RowToJson.object(toRow.apply(row), names).toString().getBytes(StandardCharsets.UTF_8);
+            case AVRO -> {
+                Schema schema = ((AvroSchema) new Schemas(registry).get(format.schema())).schema();
+                yield row -> prefixed(AvroEncoder.encode(schema, RowToJson.object(toRow.apply(row), names)));
+            }
+            default -> throw new IllegalArgumentException("Cannot write " + format.kind());
         };
     }
 
+    /** Whether rows can become valid values. A JSON schema has rules that columns do not express. */
+    public static boolean canWrite(TopicFormat format) {
+        return format.schema() == null || format.kind() == TopicFormat.Kind.AVRO;
+    }
+
+    /** The value of {@link SchemaPrefix#VALUE_HEADER}, or null. Serializers put a GUID there, and an id in front of the value. */
+    public byte[] schemaHeader() {
+        SchemaId id = format.schema();
+        return id == null || id.guid() == null ? null : SchemaPrefix.of(id);
+    }
+
+    private byte[] prefixed(byte[] value) {
+        return format.schema().guid() == null
+                ? SchemaPrefix.prepend(format.schema().id(), value)
+                : value;
+    }
+
+    /** @throws IllegalArgumentException if the schema does not allow a value */
     public byte[] write(RowData row) {
         GenericRowData fields = new GenericRowData(columns.length);
         for (int i = 0; i < columns.length; i++) {
@@ -51,23 +74,5 @@ public final class RowWriter {
             fields.setField(time, format.time().write(row.getTimestamp(time, 3)));
         }
         return encoder.apply(fields);
-    }
-
-    private static Function<RowData, byte[]> avroEncoder(TopicFormat format) {
-        Schema schema = new Schema.Parser()
-                .setValidateDefaults(false)
-                .parse(format.avro().schema());
-        RowDataToAvroConverter converter = RowDataToAvroConverters.createConverter(format.row(), false);
-        GenericDatumWriter<Object> writer = new GenericDatumWriter<>(schema);
-        return row -> {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
-            try {
-                writer.write(converter.convert(schema, row), encoder);
-            } catch (IOException e) {
-                throw new UncheckedIOException("Memory can be written", e);
-            }
-            return SchemaPrefix.prepend(format.avro().id(), bytes.toByteArray());
-        };
     }
 }

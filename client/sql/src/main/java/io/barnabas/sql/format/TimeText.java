@@ -1,10 +1,13 @@
 package io.barnabas.sql.format;
 
 import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.LocalZonedTimestampType;
@@ -39,6 +42,27 @@ final class TimeText {
         return time instanceof ZonedDateTime zoned
                 ? TimestampData.fromInstant(zoned.toInstant())
                 : TimestampData.fromInstant(((LocalDateTime) time).toInstant(ZoneOffset.UTC));
+    }
+
+    /** The days since 1970 of a text such as 2026-01-31, or null. */
+    static Integer readDate(String text) {
+        try {
+            // Flink has only years of four digits.
+            return text.indexOf('-') == YEAR_LENGTH
+                    ? (int) LocalDate.parse(text).toEpochDay()
+                    : null;
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    /** The milliseconds since midnight of a text such as 12:00:00.5, or null. */
+    static Integer readTime(String text) {
+        try {
+            return LocalTime.parse(text).get(ChronoField.MILLI_OF_DAY);
+        } catch (DateTimeException e) {
+            return null;
+        }
     }
 
     private static TemporalAccessor parse(String text) {

@@ -1,22 +1,27 @@
 package io.barnabas.sql.format;
 
-import io.barnabas.schema.client.SchemaRegistryClient;
+import io.barnabas.schema.SchemaId;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
+import org.apache.avro.Schema;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.TimestampType;
 
 /**
  * The form of a topic's values.
  *
  * @param row the fields as the values have them
- * @param avro the schema of the newest value, or null
+ * @param schema the schema from which the fields are, or null
  * @param time the form of the field {@code ts}, or null if there is no such field that holds times
  */
-public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) implements Serializable {
+public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time) implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";
     /** The only column of a topic with plain text. */
@@ -24,12 +29,10 @@ public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) 
 
     public enum Kind {
         JSON,
+        JSON_SCHEMA,
         AVRO,
         TEXT
     }
-
-    /** @param id the schema's id in the registry */
-    public record AvroText(int id, String schema) implements Serializable {}
 
     /** Values that are one text each. */
     public static TopicFormat text() {
@@ -37,11 +40,30 @@ public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) 
                 Kind.TEXT, RowType.of(new LogicalType[] {JsonTypes.TEXT}, new String[] {TEXT_FIELD}), null, null);
     }
 
-    /** Values with declared fields: JSON objects, or Avro records if there is a schema. */
-    public static TopicFormat declared(RowType row, AvroText avro) {
-        int time = row.getFieldIndex(TIME_FIELD);
-        boolean hasTime = time >= 0 && row.getTypeAt(time).is(LogicalTypeFamily.TIMESTAMP);
-        return new TopicFormat(avro == null ? Kind.JSON : Kind.AVRO, row, avro, hasTime ? TimeForm.TIMESTAMP : null);
+    /** JSON objects with declared fields. */
+    public static TopicFormat declared(RowType row) {
+        return new TopicFormat(Kind.JSON, row, null, null).withDeclaredTime();
+    }
+
+    /**
+     * Avro records with declared fields. Registers their schema.
+     *
+     * @throws IOException if the schema cannot be a table
+     */
+    public static TopicFormat declared(RowType row, String topic, Registry registry) throws IOException {
+        Schema avro = AvroTypes.schema(row);
+        RowType fields = AvroTypes.row(avro);
+        SchemaId id = registry.register(topic + "-value", SchemaText.of(SchemaType.AVRO, avro.toString()));
+        return new TopicFormat(Kind.AVRO, fields, id, null).withDeclaredTime();
+    }
+
+    private TopicFormat withDeclaredTime() {
+        int index = row.getFieldIndex(TIME_FIELD);
+        return index >= 0 && row.getTypeAt(index).is(LogicalTypeFamily.TIMESTAMP) ? withTime(TimeForm.TIMESTAMP) : this;
+    }
+
+    TopicFormat withTime(TimeForm form) {
+        return new TopicFormat(kind, row, schema, form);
     }
 
     /** The columns of the table. They differ from the fields in the type of {@code ts}. */
@@ -50,7 +72,10 @@ public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) 
             return row;
         }
         List<RowType.RowField> columns = new ArrayList<>(row.getFields());
-        columns.set(timeIndex(), new RowType.RowField(TIME_FIELD, TimeText.WITH_ZONE));
+        // A local time of Avro is no point in time. Flink's windows allow only milliseconds.
+        boolean isLocal = kind == Kind.AVRO && row.getTypeAt(timeIndex()) instanceof TimestampType;
+        columns.set(
+                timeIndex(), new RowType.RowField(TIME_FIELD, isLocal ? TimeText.WITHOUT_ZONE : TimeText.WITH_ZONE));
         return new RowType(columns);
     }
 
@@ -59,11 +84,15 @@ public record TopicFormat(Kind kind, RowType row, AvroText avro, TimeForm time) 
         return time == null ? -1 : row.getFieldIndex(TIME_FIELD);
     }
 
-    /** @param registry the settings of its client */
-    public ValueReader newReader(Map<String, String> registry) {
+    /** @param registry finds a schema */
+    public ValueReader newReader(Function<SchemaId, SchemaText> registry) {
+        return newReader(new Schemas(registry));
+    }
+
+    ValueReader newReader(Schemas schemas) {
         return switch (kind) {
-            case JSON -> new JsonReader(row);
-            case AVRO -> new AvroReader(avro.schema(), row, new SchemaRegistryClient(registry)::byId);
+            case JSON, JSON_SCHEMA -> new JsonReader(row);
+            case AVRO -> new SchemaReader(row, schema, schemas);
             case TEXT -> new TextReader();
         };
     }

@@ -1,5 +1,6 @@
 package io.barnabas.sql.format;
 
+import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import org.apache.flink.table.data.RowData;
 
@@ -8,7 +9,8 @@ public interface ValueReader {
     /**
      * The fields of a value.
      *
-     * @throws IOException if the value does not have the form of the topic
+     * @throws IOException if the value does not have the form of the topic, so that it can never be read
+     * @throws SchemaRegistryException if the registry fails. The value may be fine.
      */
     RowData read(byte[] value) throws IOException;
 

@@ -1,6 +1,8 @@
 package io.barnabas.sql.output;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.sql.format.RowToJson;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -9,7 +11,6 @@ import java.time.format.DateTimeFormatter;
 /** The text of a value in a table. */
 final class CellText {
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
-    private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
 
     private CellText() {}
 
@@ -22,12 +23,16 @@ final class CellText {
             return time(time);
         } else if (value instanceof String text) {
             return escape(text);
+        } else if (value instanceof BigDecimal number) {
+            return number.toPlainString();
         }
-        return RowToJson.value(value).toString();
+        JsonNode json = RowToJson.value(value);
+        return json.isContainerNode() ? json.toString() : json.asText();
     }
 
     private static String time(LocalDateTime time) {
-        return (time.getNano() == 0 ? SECONDS : MILLIS).format(time);
+        // 0, 3, 6 or 9 digits after the point.
+        return SECONDS.format(time) + String.format(".%09d", time.getNano()).replaceFirst("\\.?(000)+$", "");
     }
 
     /** Escapes control characters, because records are untrusted input and could change the terminal. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.sql.connector.ConnectorSettings;
+import io.barnabas.sql.format.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +57,12 @@ class TopicCatalogTest {
     private final FakeTopics topics = new FakeTopics();
     private final TopicCatalog catalog = new TopicCatalog(
             topics,
-            new ConnectorSettings(Map.of(), Map.of(), ConnectorSettings.Start.BEGINNING, false, Duration.ZERO),
+            new ConnectorSettings(
+                    Map.of(),
+                    new Registry(Map.of(), Duration.ZERO),
+                    ConnectorSettings.Start.BEGINNING,
+                    false,
+                    Duration.ZERO),
             Duration.ofSeconds(90));
 
     private static ObjectPath path(String topic) {

@@ -1,20 +1,30 @@
 package io.barnabas.sql.format;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.barnabas.schema.SchemaId;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.TimestampData;
 import org.junit.jupiter.api.Test;
 
 class FormatDetectorTest {
-    private static final FormatDetector DETECTOR = new FormatDetector(Map.of());
+    private static final Function<SchemaId, SchemaText> NO_REGISTRY = id -> fail("The registry is not needed");
+    private static final FormatDetector DETECTOR = new FormatDetector(NO_REGISTRY);
 
     private static TopicFormat detect(String... values) throws IOException {
         return DETECTOR.detect(bytes(values));
@@ -43,7 +53,7 @@ class FormatDetectorTest {
     @Test
     void shouldReadRecordsThatDifferFromTheOthers() throws IOException {
         // Given
-        ValueReader reader = detect("{\"count\": 1, \"name\": \"a\"}").newReader(Map.of());
+        ValueReader reader = detect("{\"count\": 1, \"name\": \"a\"}").newReader(NO_REGISTRY);
 
         // When
         RowData row = reader.read(bytes("{\"count\": \"many\", \"name\": {\"first\": \"b\"}, \"new\": 1}")
@@ -62,7 +72,7 @@ class FormatDetectorTest {
         TopicFormat format = detect("{\"a\": 1}", "{\"a\":", "{\"a\": 2}");
 
         // When
-        IOException failure = assertThrows(IOException.class, () -> format.newReader(Map.of())
+        IOException failure = assertThrows(IOException.class, () -> format.newReader(NO_REGISTRY)
                 .read(bytes("[1]").get(0)));
 
         // Then
@@ -74,6 +84,64 @@ class FormatDetectorTest {
     void shouldShowOtherRecordsAsText() throws IOException {
         assertEquals(
                 "ROW<`text` STRING>", detect("GET /", "POST /", "{}").columns().asSummaryString());
+    }
+
+    @Test
+    void shouldNotBeMisledByTheLastRecords() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        int id = topic.registerRecord("{'name':'a','type':'int'}");
+        topic.addAvro(id, "{'a':1}");
+        topic.addAvro(id, "{'a':2}");
+
+        // When
+        topic.addAvro(topic.register(SchemaType.AVRO, "'int'"), "3");
+        topic.add(99, new byte[1]);
+        topic.values.addAll(bytes("{}", "stray"));
+
+        // Then
+        assertEquals("ROW<a INT>", topic.columns());
+    }
+
+    @Test
+    void shouldFindASchemaByItsGuid() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        SchemaId guid = SchemaId.of(new UUID(1, 2));
+        topic.schemas.put(guid, topic.byId(SchemaId.of(topic.registerRecord("{'name':'a','type':'int'}"))));
+        byte[] header = HexFormat.of().parseHex("01" + "0000000000000001" + "0000000000000002");
+        byte[] value = SchemaPrefix.join(header, new byte[] {6});
+        topic.values.add(value);
+
+        // Then
+        assertEquals("{'a':3}", topic.json(value));
+        assertArrayEquals(new byte[] {6}, topic.write(topic.read(value)));
+        assertArrayEquals(header, new RowWriter(topic.format(), row -> null, topic::byId).schemaHeader());
+    }
+
+    @Test
+    void shouldNotBlameARecordForAFailureOfTheRegistry() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        topic.addAvro(topic.registerRecord("{'name':'a','type':'int'}"), "{'a':1}");
+        byte[] newer = SchemaPrefix.prepend(2, new byte[1]);
+        List<Function<SchemaId, SchemaText>> failures = List.of(
+                id -> {
+                    throw new SchemaRegistryException("No answer", 0, null);
+                },
+                id -> {
+                    throw new SchemaRegistryException("Wrong password", 401, null);
+                },
+                id -> SchemaText.of(SchemaType.AVRO, ""));
+
+        for (Function<SchemaId, SchemaText> failure : failures) {
+            // When
+            ValueReader reader = topic.format().newReader(id -> id.id() == 1 ? topic.byId(id) : failure.apply(id));
+
+            // Then
+            assertThrows(SchemaRegistryException.class, () -> reader.read(newer));
+            assertThrows(IOException.class, () -> new FormatDetector(failure).detect(topic.values));
+        }
     }
 
     @Test

@@ -8,6 +8,11 @@ import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.Help;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,10 +20,15 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +118,122 @@ class SqlIT {
                     query.out().stream().sorted().toList(),
                     query::transcript);
         }
+    }
+
+    @Test
+    void shouldWaitForARegistryThatGoesAwayDuringAnInsert() throws Exception {
+        try (LocalStack stack = startWithRegistry();
+                KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
+            // Given
+            byte[] first = register(stack, "");
+            byte[] second = register(stack, ",{'name':'added','type':'null','default':null}");
+            producer.send(order(first, 1)).get();
+            try (RunningProcess insert = sql(stack, "INSERT INTO copies SELECT n FROM orders; SELECT n FROM copies");
+                    RunningProcess impatient = sql(stack, "--registry-wait", "1", "SELECT n FROM orders")) {
+                insert.awaitLine("{\"n\":1}", LIMIT);
+                impatient.awaitLine("{\"n\":1}", LIMIT);
+
+                // When
+                stack.run("stop", "schema-registry");
+                producer.send(order(second, 2)).get();
+                producer.send(order(first, 3)).get();
+                insert.awaitLine("Retrying for up to 300 s", LIMIT);
+                int exitCode = impatient.awaitExit(LIMIT);
+                stack.run("start", "schema-registry");
+
+                // Then
+                insert.awaitLine("{\"n\":3}", LIMIT);
+                assertEquals(List.of("{\"n\":1}", "{\"n\":2}", "{\"n\":3}"), insert.out());
+                assertEquals(1, exitCode);
+                assertEquals(2, impatient.err().size(), impatient::transcript);
+                assertTrue(impatient.err().get(1).startsWith("The schema registry "), impatient::transcript);
+            }
+        }
+    }
+
+    @Test
+    void shouldReadOnlyCommittedRecordsAndKeepTimesExact() throws Exception {
+        try (LocalStack stack = startWithRegistry();
+                KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of("transactional.id", "orders"))) {
+            // Given: most records are text, but aborted. Markers and an open transaction are at the end.
+            byte[] schema = register(stack, "");
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(order(schema, 1));
+            producer.commitTransaction();
+            producer.beginTransaction();
+            producer.send(order(schema, 2));
+            for (int i = 0; i < 5; i++) {
+                producer.send(new ProducerRecord<>("orders", new byte[] {'x'})).get();
+            }
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(order(schema, 3)).get();
+
+            // When
+            try (RunningProcess insert = sql(
+                    stack,
+                    "--until-now",
+                    "CREATE TABLE times (n INT, instant TIMESTAMP_LTZ(6), wall TIMESTAMP(6)) WITH ('format' = 'avro');"
+                            + " INSERT INTO times SELECT n, made, made FROM orders")) {
+                assertEquals(0, insert.awaitExit(LIMIT), insert::transcript);
+            }
+
+            // Then
+            try (RunningProcess query = sql(stack, "--until-now", "SELECT n, instant, wall FROM times")) {
+                assertEquals(0, query.awaitExit(LIMIT), query::transcript);
+                assertEquals(
+                        List.of("{'n':1,'instant':'1969-12-31T23:59:59.999999Z','wall':'1970-01-01T05:29:59.999999'}"
+                                .replace('\'', '"')),
+                        query.out());
+            }
+        }
+    }
+
+    private LocalStack startWithRegistry() {
+        LocalStack stack = new LocalStack(work);
+        stack.run("start", "schema-registry");
+        return stack;
+    }
+
+    private RunningProcess sql(LocalStack stack, String... arguments) {
+        String[] all = Stream.concat(
+                        Stream.of("--bootstrap-server", stack.bootstrap(), "--schema-registry", stack.registry()),
+                        Stream.of(arguments))
+                .toArray(String[]::new);
+        return Installation.start(work, Map.of("BARNABAS_NO_CDS", "true", "TZ", "Asia/Kolkata"), Help.SQL, all);
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer(LocalStack stack, Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("bootstrap.servers", stack.bootstrap());
+        // A query that waits for an open transaction must fail the test before the broker aborts it.
+        settings.put("transaction.timeout.ms", (int) LIMIT.multipliedBy(3).toMillis());
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /** Registers a version of the orders' schema, and returns the prefix with its id. */
+    private static byte[] register(LocalStack stack, String moreFields) throws IOException, InterruptedException {
+        String schema = "{'type':'record','name':'Order','fields':[{'name':'n','type':'int'},"
+                + "{'name':'made','type':{'type':'long','logicalType':'timestamp-micros'}}" + moreFields + "]}";
+        HttpRequest request = HttpRequest.newBuilder(URI.create(stack.registry() + "/subjects/orders-value/versions"))
+                .header("Content-Type", "application/json")
+                .timeout(LIMIT)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"" + schema.replace("'", "\\\"") + "\"}"))
+                .build();
+        String answer = HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
+        Matcher id = Pattern.compile("\"id\":(\\d+)").matcher(answer);
+        assertTrue(id.find(), answer);
+        return new byte[] {0, 0, 0, 0, Byte.parseByte(id.group(1))};
+    }
+
+    /** An order from one microsecond before 1970, with the id of its schema in a header. */
+    private static ProducerRecord<byte[], byte[]> order(byte[] schema, int n) {
+        ProducerRecord<byte[], byte[]> order = new ProducerRecord<>("orders", new byte[] {(byte) (2 * n), 1});
+        order.headers().add("__value_schema_id", schema);
+        return order;
     }
 
     private static String row(Instant minute) {
