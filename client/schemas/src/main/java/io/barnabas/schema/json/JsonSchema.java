@@ -1,6 +1,5 @@
 package io.barnabas.schema.json;
 
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
@@ -12,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A JSON schema. Every JSON text can be parsed as one, because other registries store schemas that are not valid. */
 public final class JsonSchema implements ParsedSchema {

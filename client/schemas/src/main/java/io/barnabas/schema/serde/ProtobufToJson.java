@@ -14,14 +14,15 @@ import com.google.protobuf.WireFormat;
  * Converts messages to Protobuf's JSON format. Like Confluent's tools, it shows fields that have their default value. Unlike
  * Protobuf's own decoder, it keeps to the limits of a {@link BinaryInput}.
  */
-final class ProtobufToJson {
+public final class ProtobufToJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     /** No field has this number. */
     private static final int NO_GROUP = -1;
 
     private ProtobufToJson() {}
 
-    static JsonNode convert(Descriptor message, BinaryInput input) {
+    /** @throws RecordFormatException if the input is not such a message */
+    public static JsonNode convert(Descriptor message, BinaryInput input) {
         return WellKnownTypes.simplify(message.getFullName(), fields(message, input, NO_GROUP));
     }
 

@@ -7,6 +7,9 @@ import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.json.JsonSchema;
+import io.barnabas.schema.protobuf.ProtobufSchema;
+import io.barnabas.schema.serde.BinaryInput;
+import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,12 +54,12 @@ public final class FormatDetector {
             if (!known.isEmpty() && known.size() >= rivals) {
                 return withTime(ofSchema(mostFrequentType(known)), values);
             }
-        } catch (SchemaRegistryException e) {
+        } catch (SchemaRegistryException | RecordFormatException e) {
             throw new IOException("its records have schemas. " + e.getMessage(), e);
         }
         List<JsonNode> objects = objects(values);
         return objects.size() * 2 >= values.size()
-                ? withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null, null), values)
+                ? withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null), values)
                 : TopicFormat.text();
     }
 
@@ -105,8 +108,20 @@ public final class FormatDetector {
         return switch (schema.type()) {
             case AVRO -> "Avro " + ((AvroSchema) schema).schema().getName();
             case JSON -> "JSON";
-            case PROTOBUF -> "Protobuf";
+            case PROTOBUF -> "Protobuf " + messageName((ProtobufSchema) schema, value);
         };
+    }
+
+    private static String messageName(ProtobufSchema schema, byte[] value) {
+        try {
+            return ProtobufRows.message(schema, messagePath(value)).getName();
+        } catch (RecordFormatException e) {
+            return "";
+        }
+    }
+
+    private static List<Integer> messagePath(byte[] value) {
+        return ProtobufRows.readPath(new BinaryInput(value, SchemaPrefix.size(value)));
     }
 
     /** The last record may be from a producer with an older version. GUIDs have no order, so the one that appeared last wins. */
@@ -129,17 +144,17 @@ public final class FormatDetector {
         SchemaId id = SchemaPrefix.schemaId(newest);
         ParsedSchema schema = schemas.get(id);
         return switch (schema.type()) {
-            case AVRO ->
-                new TopicFormat(TopicFormat.Kind.AVRO, AvroTypes.row(((AvroSchema) schema).schema()), id, null);
+            case AVRO -> new TopicFormat(TopicFormat.Kind.AVRO, AvroTypes.row(((AvroSchema) schema).schema()), id);
             case JSON -> {
                 RowType row = JsonSchemaTypes.row((JsonSchema) schema);
                 yield new TopicFormat(
-                        TopicFormat.Kind.JSON_SCHEMA,
-                        row == null ? JsonTypes.ofObjects(objects(values)) : row,
-                        id,
-                        null);
+                        TopicFormat.Kind.JSON_SCHEMA, row == null ? JsonTypes.ofObjects(objects(values)) : row, id);
             }
-            case PROTOBUF -> throw new IOException("its records have schemas of Protobuf, which is not supported");
+            case PROTOBUF -> {
+                List<Integer> path = messagePath(newest);
+                RowType row = ProtobufRows.row(ProtobufRows.message((ProtobufSchema) schema, path));
+                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, path, null);
+            }
         };
     }
 

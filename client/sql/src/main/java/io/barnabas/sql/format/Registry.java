@@ -1,13 +1,13 @@
 package io.barnabas.sql.format;
 
-import java.util.function.Supplier;
-import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.client.SchemaRegistryClient;
+import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The schema registry of a session. Flink gives each task a copy. Requests wait for a registry that is away and say so on standard
@@ -45,7 +45,10 @@ public final class Registry implements Serializable {
             if (e.getMessage().contains("schema registry")) {
                 throw e;
             }
-            throw new SchemaRegistryException("The schema registry answers with the error " + e.errorCode() + ": " + e.getMessage(), e.errorCode(), e);
+            throw new SchemaRegistryException(
+                    "The schema registry answers with the error " + e.errorCode() + ": " + e.getMessage(),
+                    e.errorCode(),
+                    e);
         }
     }
 

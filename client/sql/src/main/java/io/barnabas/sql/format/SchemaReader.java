@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.avro.AvroSchema;
+import io.barnabas.schema.protobuf.ProtobufSchema;
 import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
+import java.util.List;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -15,13 +17,15 @@ import org.apache.flink.table.types.logical.RowType;
 final class SchemaReader implements ValueReader {
     private final RowType row;
     private final SchemaId tableId;
+    private final List<Integer> message;
     private final Schemas schemas;
     private final JsonToRow converter = new JsonToRow();
     private ParsedSchema table;
 
-    SchemaReader(RowType row, SchemaId tableId, Schemas schemas) {
+    SchemaReader(RowType row, SchemaId tableId, List<Integer> message, Schemas schemas) {
         this.row = row;
         this.tableId = tableId;
+        this.message = message;
         this.schemas = schemas;
     }
 
@@ -50,6 +54,9 @@ final class SchemaReader implements ValueReader {
 
     private JsonNode decode(ParsedSchema writer, byte[] value) {
         BinaryInput input = new BinaryInput(value, SchemaPrefix.size(value));
+        if (table instanceof ProtobufSchema protobuf) {
+            return ProtobufRows.decode((ProtobufSchema) writer, ProtobufRows.message(protobuf, message), input);
+        }
         return AvroDecoder.decode(((AvroSchema) writer).schema(), ((AvroSchema) table).schema(), input);
     }
 

@@ -19,9 +19,11 @@ import org.apache.flink.table.types.logical.TimestampType;
  *
  * @param row the fields as the values have them
  * @param schema the schema from which the fields are, or null
+ * @param message the position of the message in a schema of Protobuf, or else empty
  * @param time the form of the field {@code ts}, or null if there is no such field that holds times
  */
-public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time) implements Serializable {
+public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message, TimeForm time)
+        implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";
     /** The only column of a topic with plain text. */
@@ -31,18 +33,23 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time
         JSON,
         JSON_SCHEMA,
         AVRO,
+        PROTOBUF,
         TEXT
+    }
+
+    TopicFormat(Kind kind, RowType row, SchemaId schema) {
+        this(kind, row, schema, List.of(), null);
     }
 
     /** Values that are one text each. */
     public static TopicFormat text() {
         return new TopicFormat(
-                Kind.TEXT, RowType.of(new LogicalType[] {JsonTypes.TEXT}, new String[] {TEXT_FIELD}), null, null);
+                Kind.TEXT, RowType.of(new LogicalType[] {JsonTypes.TEXT}, new String[] {TEXT_FIELD}), null);
     }
 
     /** JSON objects with declared fields. */
     public static TopicFormat declared(RowType row) {
-        return new TopicFormat(Kind.JSON, row, null, null).withDeclaredTime();
+        return new TopicFormat(Kind.JSON, row, null).withDeclaredTime();
     }
 
     /**
@@ -54,7 +61,7 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time
         Schema avro = AvroTypes.schema(row);
         RowType fields = AvroTypes.row(avro);
         SchemaId id = registry.register(topic + "-value", SchemaText.of(SchemaType.AVRO, avro.toString()));
-        return new TopicFormat(Kind.AVRO, fields, id, null).withDeclaredTime();
+        return new TopicFormat(Kind.AVRO, fields, id).withDeclaredTime();
     }
 
     private TopicFormat withDeclaredTime() {
@@ -63,7 +70,7 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time
     }
 
     TopicFormat withTime(TimeForm form) {
-        return new TopicFormat(kind, row, schema, form);
+        return new TopicFormat(kind, row, schema, message, form);
     }
 
     /** The columns of the table. They differ from the fields in the type of {@code ts}. */
@@ -92,7 +99,7 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, TimeForm time
     ValueReader newReader(Schemas schemas) {
         return switch (kind) {
             case JSON, JSON_SCHEMA -> new JsonReader(row);
-            case AVRO -> new SchemaReader(row, schema, schemas);
+            case AVRO, PROTOBUF -> new SchemaReader(row, schema, message, schemas);
             case TEXT -> new TextReader();
         };
     }

@@ -1,0 +1,118 @@
+package io.barnabas.sql.format;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.TextFormat;
+import io.barnabas.schema.SchemaId;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.protobuf.ProtobufSchema;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProtobufFormatTest {
+    private final SampleTopic topic = new SampleTopic();
+
+    /** Adds the message at a position of a schema, from Protobuf's text format. */
+    private byte[] add(int id, int position, String text) throws Exception {
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(
+                ProtobufSchema.parse(topic.byId(SchemaId.of(id))).message(List.of(position)));
+        TextFormat.merge(text, message);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(position == 0 ? new byte[] {0} : new byte[] {2, (byte) (2 * position)});
+        message.build().writeTo(bytes);
+        return topic.add(id, bytes.toByteArray());
+    }
+
+    @Test
+    void shouldReadAllKindsOfFields() throws Exception {
+        // Given
+        String schema =
+                """
+                syntax = "proto3";
+                import "geo.proto";
+                import "google/protobuf/struct.proto";
+                import "google/protobuf/timestamp.proto";
+                import "google/protobuf/wrappers.proto";
+                enum Level { LOW = 0; HIGH = 1; }
+                message Event {
+                  uint32 small_count = 1; uint64 big = 2; repeated sint64 deltas = 3; Level level = 4; bytes raw = 5;
+                  map<int32, Geo> places = 6; oneof choice { string name = 7; float ratio = 8; } optional int32 maybe = 9;
+                  google.protobuf.Timestamp at = 10; google.protobuf.Int64Value boxed = 11; google.protobuf.Struct more = 12;
+                }""";
+        int id = topic.register(new SchemaText(
+                SchemaType.PROTOBUF,
+                schema,
+                List.of(),
+                Map.of("geo.proto", "syntax = \"proto3\"; message Geo { int64 zip_code = 1; }")));
+
+        // When
+        byte[] empty = add(id, 0, "");
+        byte[] full = add(
+                id,
+                0,
+                """
+                small_count: 4294967295 big: 18446744073709551615 deltas: [-1] level: HIGH raw: 'ab' ratio: -inf maybe: 0
+                places { key: 7 value { zip_code: 8 } } at { seconds: -1 nanos: 1 } boxed {}
+                more { fields { key: 'k' value { bool_value: true } } }""");
+
+        // Then
+        assertEquals(
+                "ROW<small_count BIGINT, big DECIMAL(20, 0), deltas ARRAY<BIGINT>, level STRING, raw BYTES,"
+                        + " places MAP<STRING, ROW<zip_code BIGINT>>, name STRING, ratio FLOAT, maybe INT,"
+                        + " at TIMESTAMP_LTZ(9), boxed BIGINT, more STRING>",
+                topic.columns());
+        assertEquals(
+                "{'small_count':0,'big':0,'deltas':[],'level':'LOW','raw':'','places':{},'name':null,'ratio':null,"
+                        + "'maybe':null,'at':null,'boxed':null,'more':null}",
+                topic.json(empty));
+        assertEquals(
+                "{'small_count':4294967295,'big':18446744073709551615,'deltas':[-1],'level':'HIGH','raw':'YWI=',"
+                        + "'places':{'7':{'zip_code':8}},'name':null,'ratio':'-Infinity','maybe':0,"
+                        + "'at':'1969-12-31T23:59:59.000000001Z','boxed':0,'more':'{\\'k\\':true}'}",
+                topic.json(full));
+        assertFalse(RowWriter.canWrite(topic.format()));
+    }
+
+    @Test
+    void shouldReadOlderVersionsByTheNumbersOfTheirFields() throws Exception {
+        // Given
+        int old = topic.register(
+                SchemaType.PROTOBUF, "message Event { optional int32 count = 1; optional bool gone = 2; }");
+        int newer = topic.register(
+                SchemaType.PROTOBUF,
+                """
+                message Other { optional int32 x = 1; }
+                message Event {
+                  enum Level { LOW = 1; HIGH = 2; }
+                  optional int64 total = 1; optional uint32 limit = 3 [default = 4294967295];
+                  optional Level level = 4 [default = HIGH]; optional string note = 5;
+                }""");
+        add(newer, 1, "");
+
+        // When
+        byte[] older = add(old, 0, "count: -5 gone: true");
+        byte[] other = add(newer, 0, "x: 1");
+
+        // Then
+        assertEquals("{'total':-5,'limit':4294967295,'level':'HIGH','note':null}", topic.json(older));
+        assertThrows(IOException.class, () -> topic.read(other));
+    }
+
+    @Test
+    void shouldNameARecursiveMessage() throws Exception {
+        // Given
+        add(topic.register(SchemaType.PROTOBUF, "message Tree { repeated Tree children = 1; }"), 0, "");
+
+        // Then
+        assertEquals(
+                "the field children has the recursive type Tree, which SQL does not support",
+                assertThrows(IOException.class, topic::format).getMessage());
+    }
+}
