@@ -2,6 +2,7 @@ package io.barnabas.connect.avro;
 
 import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,14 +27,16 @@ final class AvroReader {
             return raw == null ? null : LogicalValues.fromRaw(schema, raw);
         }
         List<org.apache.avro.Schema> types = avro.getTypes();
-        org.apache.avro.Schema type = types.get(readIndex(types.size()));
+        int index = readIndex(types.size());
+        org.apache.avro.Schema type = types.get(index);
         if (type.getType() == Type.NULL) {
             return null;
         }
         if (!Properties.UNION.equals(schema.name())) {
             return read(type, schema);
         }
-        Field member = schema.field(type.getFullName());
+        Integer nullIndex = avro.getIndexNamed("null");
+        Field member = schema.fields().get(nullIndex != null && nullIndex < index ? index - 1 : index);
         return new Struct(schema).put(member, read(type, member.schema()));
     }
 
@@ -61,8 +64,8 @@ final class AvroReader {
             case FLOAT -> Float.intBitsToFloat(input.readFixed32());
             case DOUBLE -> Double.longBitsToDouble(input.readFixed64());
             case STRING -> input.readText(input.readZigZag());
-            case BYTES -> input.readBytes(input.readZigZag());
-            case FIXED -> input.readBytes(avro.getFixedSize());
+            case BYTES -> ByteBuffer.wrap(input.readBytes(input.readZigZag()));
+            case FIXED -> ByteBuffer.wrap(input.readBytes(avro.getFixedSize()));
             case ENUM ->
                 avro.getEnumSymbols().get(readIndex(avro.getEnumSymbols().size()));
             case ARRAY, MAP, RECORD -> readContainer(avro, schema);

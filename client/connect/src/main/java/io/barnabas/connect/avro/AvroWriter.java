@@ -1,10 +1,13 @@
 package io.barnabas.connect.avro;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apache.avro.Schema.Type;
 import org.apache.avro.io.Encoder;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -14,9 +17,11 @@ import org.apache.kafka.connect.errors.DataException;
 /** Encodes values of Connect with the schemas that {@link AvroSchemas} made for them. */
 final class AvroWriter {
     private final Encoder output;
+    private final boolean keepsNulls;
 
-    AvroWriter(Encoder output) {
+    AvroWriter(Encoder output, boolean keepsNulls) {
         this.output = output;
+        this.keepsNulls = keepsNulls;
     }
 
     void write(Schema schema, org.apache.avro.Schema avro, Object value) throws IOException {
@@ -63,19 +68,41 @@ final class AvroWriter {
             case FLOAT32 -> output.writeFloat((Float) raw);
             case FLOAT64 -> output.writeDouble((Double) raw);
             case BOOLEAN -> output.writeBoolean((Boolean) raw);
-            case STRING -> output.writeString((String) raw);
-            case BYTES -> output.writeBytes(bytes(raw));
+            case STRING -> {
+                if (avro.getType() == Type.ENUM) {
+                    output.writeEnum(avro.getEnumOrdinal((String) raw));
+                } else {
+                    output.writeString((String) raw);
+                }
+            }
+            case BYTES -> {
+                if (avro.getType() == Type.FIXED) {
+                    writeFixed(bytes(raw), avro.getFixedSize(), value instanceof BigDecimal);
+                } else {
+                    output.writeBytes(bytes(raw));
+                }
+            }
             case ARRAY -> writeItems(schema, avro, (List<?>) raw);
             case MAP -> writeEntries(schema, avro, (Map<?, ?>) raw);
             case STRUCT -> {
                 Struct struct = (Struct) raw;
                 for (Field field : schema.fields()) {
-                    // A null of an optional field stays a null, even if the field has a default.
-                    Object member = struct.getWithoutDefault(field.name());
+                    Object member = keepsNulls ? struct.getWithoutDefault(field.name()) : struct.get(field.name());
                     write(field.schema(), avro.getFields().get(field.index()).schema(), member);
                 }
             }
         }
+    }
+
+    private void writeFixed(byte[] bytes, int size, boolean isDecimal) throws IOException {
+        if (isDecimal ? bytes.length > size : bytes.length != size) {
+            throw new DataException("A value has " + bytes.length + " bytes, but its type has " + size);
+        }
+        // A short decimal is extended with its sign.
+        byte[] sign = new byte[size - bytes.length];
+        Arrays.fill(sign, (byte) (isDecimal && bytes[0] < 0 ? -1 : 0));
+        output.writeFixed(sign);
+        output.writeFixed(bytes);
     }
 
     static byte[] bytes(Object value) {
@@ -99,7 +126,7 @@ final class AvroWriter {
     }
 
     private void writeEntries(Schema schema, org.apache.avro.Schema avro, Map<?, ?> map) throws IOException {
-        boolean isMap = avro.getType() == org.apache.avro.Schema.Type.MAP;
+        boolean isMap = avro.getType() == Type.MAP;
         // Arrays and maps have the same encoding, and so have the entries.
         output.writeMapStart();
         output.setItemCount(map.size());

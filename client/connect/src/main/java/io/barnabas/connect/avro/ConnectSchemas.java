@@ -1,9 +1,10 @@
 package io.barnabas.connect.avro;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,91 +12,140 @@ import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema.Type;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Makes the schema of Connect for one Avro schema. */
+/** Makes the schema of Connect for one Avro schema, as Confluent's converter does. */
 final class ConnectSchemas {
-    /** The records around the current type. */
-    private final Deque<String> path = new ArrayDeque<>();
+    private final ConverterOptions options;
+    /** The fields of the records that are complete, by the full name of the record. */
+    private final Map<String, Map<String, Schema>> fields = new HashMap<>();
+    /** For each record around the current type, the structs that wait for its fields. */
+    private final Map<String, List<SchemaBuilder>> waiting = new HashMap<>();
 
-    private ConnectSchemas() {}
+    private ConnectSchemas(ConverterOptions options) {
+        this.options = options;
+    }
 
-    static Schema convert(org.apache.avro.Schema avro) {
-        return new ConnectSchemas().convert(avro, null);
+    /** @param version the version in the registry, or null. It counts if the schema has none of its own */
+    static Schema convert(org.apache.avro.Schema avro, Integer version, ConverterOptions options) {
+        ConnectSchemas schemas = new ConnectSchemas(options);
+        SchemaBuilder builder = schemas.builder(avro, null);
+        if (version != null && builder.version() == null && single(avro) == avro) {
+            builder.version(version);
+        }
+        return schemas.finish(builder, avro);
     }
 
     /** @param field the field that has this type, or null */
     private Schema convert(org.apache.avro.Schema avro, org.apache.avro.Schema.Field field) {
-        List<org.apache.avro.Schema> types = avro.isUnion()
-                ? avro.getTypes().stream()
-                        .filter(type -> type.getType() != Type.NULL)
-                        .toList()
-                : List.of(avro);
-        boolean isOptional = avro.isUnion() && types.size() < avro.getTypes().size() || avro.getType() == Type.NULL;
-        SchemaBuilder builder = types.size() == 1 ? builder(types.get(0)) : union(types);
-        if (isOptional) {
-            builder.optional();
-        }
-        org.apache.avro.Schema type = types.size() == 1 ? types.get(0) : avro;
-        String doc = field != null && field.doc() != null ? field.doc() : type.getProp(Properties.DOC);
-        if (doc != null) {
-            builder.doc(doc);
-        }
-        if (types.size() == 1 && type.getType() != Type.RECORD) {
-            addDefault(builder, type, field);
-        }
-        return builder.build();
+        return finish(builder(avro, field), avro);
     }
 
-    private static void addDefault(
-            SchemaBuilder builder, org.apache.avro.Schema type, org.apache.avro.Schema.Field field) {
+    /**
+     * A built schema cannot contain itself. A builder is a schema too, and it can. So it stands for a recursive record, and for a
+     * struct with a default, because that default refers to the builder.
+     */
+    private Schema finish(SchemaBuilder builder, org.apache.avro.Schema avro) {
+        boolean isRecursive = waiting.containsKey(single(avro).getFullName());
+        return builder.type() == Schema.Type.STRUCT && (isRecursive || builder.defaultValue() != null)
+                ? builder
+                : builder.build();
+    }
+
+    private static List<org.apache.avro.Schema> members(org.apache.avro.Schema union) {
+        return union.getTypes().stream()
+                .filter(type -> type.getType() != Type.NULL)
+                .toList();
+    }
+
+    /** The member of a union that has only one beside null, or else the schema itself. */
+    private static org.apache.avro.Schema single(org.apache.avro.Schema avro) {
+        return avro.isUnion() && members(avro).size() == 1 ? members(avro).get(0) : avro;
+    }
+
+    private SchemaBuilder builder(org.apache.avro.Schema avro, org.apache.avro.Schema.Field field) {
+        org.apache.avro.Schema type = single(avro);
+        SchemaBuilder builder = logical(type);
+        if (builder == null) {
+            builder = plain(type);
+        }
+        if (avro.isNullable()) {
+            builder.optional();
+        }
+        addProperties(builder, type);
+        // The default of a nullable field is left out: Connect would return it in place of each null.
+        addDefault(builder, type, type == avro ? field : null);
+        return builder;
+    }
+
+    private void addProperties(SchemaBuilder builder, org.apache.avro.Schema type) {
+        if (type.getType() == Type.FIXED) {
+            builder.parameter(Properties.FIXED_SIZE, Integer.toString(type.getFixedSize()));
+        }
+        String name = type.getProp(Properties.NAME);
+        if (name == null && isNamed(type)) {
+            name = type.getFullName();
+        }
+        if (name != null && builder.name() == null && !name.startsWith(Properties.UNNAMED)) {
+            builder.name(name);
+        }
+        if (type.getObjectProp(Properties.VERSION) instanceof Number version && builder.version() == null) {
+            builder.version(version.intValue());
+        }
+        if (options.hasMetadata()) {
+            builder.doc(type.getProp(Properties.DOC));
+            if (type.getObjectProp(Properties.PARAMETERS) instanceof Map<?, ?> parameters) {
+                parameters.forEach((key, value) -> builder.parameter(key.toString(), value.toString()));
+            }
+        }
+        type.getObjectProps().forEach((key, value) -> {
+            if (key.startsWith(Properties.OF_AVRO)) {
+                builder.parameter(key, value.toString());
+            }
+        });
+    }
+
+    private static boolean isNamed(org.apache.avro.Schema type) {
+        return type.getType() == Type.RECORD || type.getType() == Type.ENUM || type.getType() == Type.FIXED;
+    }
+
+    private void addMetadata(SchemaBuilder builder, String name, String value) {
+        if (options.hasMetadata() && value != null) {
+            builder.parameter(name, value);
+        }
+    }
+
+    private void addDefault(SchemaBuilder builder, org.apache.avro.Schema type, org.apache.avro.Schema.Field field) {
         try {
-            Object value = field != null && field.hasDefaultValue()
-                    ? field.defaultVal()
-                    : type.getObjectProp(Properties.DEFAULT);
+            Object value = type.getObjectProp(Properties.DEFAULT);
+            if (field != null && field.defaultVal() != null) {
+                addMetadata(builder, Properties.FIELD_DEFAULT, value == null ? "true" : null);
+                value = field.defaultVal();
+            }
             if (value != null && value != JsonProperties.NULL_VALUE) {
                 builder.defaultValue(connectValue(builder, value));
             }
         } catch (RuntimeException e) {
-            // The default contains a record or has a wrong type, which registries accept.
+            // The default has a wrong type, which registries accept.
             // Records can be read without it, because they contain all their fields.
         }
     }
 
-    private SchemaBuilder union(List<org.apache.avro.Schema> types) {
+    private SchemaBuilder union(org.apache.avro.Schema avro) {
         SchemaBuilder union = SchemaBuilder.struct().name(Properties.UNION);
-        for (org.apache.avro.Schema type : types) {
-            union.field(type.getFullName(), builder(type).optional().build());
+        for (org.apache.avro.Schema type : members(avro)) {
+            boolean isAmbiguous = union.field(type.getName()) != null;
+            union.field(
+                    options.isEnhanced() || isAmbiguous ? type.getFullName() : type.getName(),
+                    finish(builder(type, null).optional(), type));
         }
         return union;
-    }
-
-    private SchemaBuilder builder(org.apache.avro.Schema avro) {
-        SchemaBuilder builder = logical(avro);
-        if (builder == null) {
-            builder = plain(avro);
-        }
-        String name = avro.getProp(Properties.NAME);
-        if (name == null && avro.getType() == Type.RECORD && !avro.getFullName().startsWith(Properties.UNNAMED)) {
-            name = avro.getFullName();
-        }
-        if (name != null && builder.name() == null) {
-            builder.name(name);
-        }
-        if (avro.getObjectProp(Properties.VERSION) instanceof Number version && builder.version() == null) {
-            builder.version(version.intValue());
-        }
-        if (avro.getObjectProp(Properties.PARAMETERS) instanceof Map<?, ?> parameters) {
-            for (Map.Entry<?, ?> parameter : parameters.entrySet()) {
-                builder.parameter(
-                        parameter.getKey().toString(), parameter.getValue().toString());
-            }
-        }
-        return builder;
     }
 
     /** Null if the type has no logical type that Connect knows. */
@@ -133,17 +183,19 @@ final class ConnectSchemas {
             case BOOLEAN -> SchemaBuilder.bool();
             // Connect has no type without a value.
             case NULL, STRING -> SchemaBuilder.string();
-            case BYTES -> SchemaBuilder.bytes();
-            case FIXED -> SchemaBuilder.bytes().parameter(Properties.FIXED_SIZE, Integer.toString(avro.getFixedSize()));
+            case BYTES, FIXED -> SchemaBuilder.bytes();
             case ENUM -> {
-                SchemaBuilder text = SchemaBuilder.string().parameter(Properties.ENUM, avro.getFullName());
+                SchemaBuilder text = SchemaBuilder.string();
+                addMetadata(text, Properties.ENUM_DOC + avro.getName(), avro.getDoc());
+                addMetadata(text, Properties.ENUM_DEFAULT + avro.getName(), avro.getEnumDefault());
+                text.parameter(Properties.ENUM, avro.getFullName());
                 avro.getEnumSymbols().forEach(symbol -> text.parameter(Properties.ENUM + "." + symbol, symbol));
                 yield text;
             }
             case ARRAY -> array(avro.getElementType());
             case MAP -> SchemaBuilder.map(Schema.STRING_SCHEMA, convert(avro.getValueType(), null));
             case RECORD -> struct(avro);
-            case UNION -> throw new IllegalArgumentException("A union is not a plain type");
+            case UNION -> union(avro);
         };
     }
 
@@ -156,16 +208,22 @@ final class ConnectSchemas {
     }
 
     private SchemaBuilder struct(org.apache.avro.Schema record) {
-        if (path.contains(record.getFullName())) {
-            throw new DataException(
-                    "The record " + record.getFullName() + " contains itself. Connect has no schema for this");
-        }
-        path.push(record.getFullName());
+        String name = record.getFullName();
         SchemaBuilder struct = SchemaBuilder.struct();
-        for (org.apache.avro.Schema.Field field : record.getFields()) {
-            struct.field(field.name(), convert(field.schema(), field));
+        addMetadata(struct, Properties.RECORD_DOC, record.getDoc());
+        record.getFields().forEach(field -> addMetadata(struct, Properties.FIELD_DOC + field.name(), field.doc()));
+        if (waiting.containsKey(name)) {
+            waiting.get(name).add(struct);
+            return struct;
         }
-        path.pop();
+        if (!fields.containsKey(name)) {
+            waiting.put(name, new ArrayList<>());
+            Map<String, Schema> converted = new LinkedHashMap<>();
+            record.getFields().forEach(field -> converted.put(field.name(), convert(field.schema(), field)));
+            waiting.remove(name).forEach(reference -> converted.forEach(reference::field));
+            fields.put(name, converted);
+        }
+        fields.get(name).forEach(struct::field);
         return struct;
     }
 
@@ -185,7 +243,9 @@ final class ConnectSchemas {
             case INT64 -> ((Number) value).longValue();
             case FLOAT32 -> ((Number) value).floatValue();
             case FLOAT64 -> ((Number) value).doubleValue();
-            case BYTES -> value instanceof String text ? text.getBytes(StandardCharsets.ISO_8859_1) : value;
+            case BYTES ->
+                ByteBuffer.wrap(
+                        value instanceof String text ? text.getBytes(StandardCharsets.ISO_8859_1) : (byte[]) value);
             case ARRAY ->
                 ((Collection<?>) value)
                         .stream()
@@ -195,10 +255,31 @@ final class ConnectSchemas {
                 Map<Object, Object> values = new LinkedHashMap<>();
                 if (value instanceof Map<?, ?> map) {
                     map.forEach((key, each) -> values.put(key, connectValue(schema.valueSchema(), each)));
+                } else {
+                    for (Object entry : (Collection<?>) value) {
+                        List<?> pair = (List<?>) entry;
+                        values.put(
+                                connectValue(schema.keySchema(), pair.get(0)),
+                                connectValue(schema.valueSchema(), pair.get(1)));
+                    }
                 }
                 yield values;
             }
+            case STRUCT -> structValue(schema, value);
             default -> value;
         };
+    }
+
+    private static Struct structValue(Schema schema, Object value) {
+        Struct struct = new Struct(schema);
+        if (Properties.UNION.equals(schema.name())) {
+            Field first = schema.fields().get(0);
+            return struct.put(first, connectValue(first.schema(), value));
+        }
+        ((Map<?, ?>) value)
+                .forEach((name, each) -> struct.put(
+                        name.toString(),
+                        connectValue(schema.field(name.toString()).schema(), each)));
+        return struct;
     }
 }

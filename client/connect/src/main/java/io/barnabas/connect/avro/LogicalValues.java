@@ -1,6 +1,7 @@
 package io.barnabas.connect.avro;
 
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -30,7 +31,7 @@ final class LogicalValues {
             return value;
         }
         return switch (schema.name()) {
-            case Decimal.LOGICAL_NAME -> Decimal.toLogical(schema, (byte[]) value);
+            case Decimal.LOGICAL_NAME -> Decimal.toLogical(schema, ((ByteBuffer) value).array());
             case Date.LOGICAL_NAME -> Date.toLogical(schema, (Integer) value);
             case Time.LOGICAL_NAME -> Time.toLogical(schema, (Integer) value);
             case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, (Long) value);

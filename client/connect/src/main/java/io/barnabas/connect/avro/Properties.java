@@ -33,8 +33,20 @@ final class Properties {
     static final String UNNAMED = NAMESPACE + "ConnectDefault";
     /** A struct with one field for each type of a union. */
     static final String UNION = NAMESPACE + "Union";
+    /** The record for values without a schema. */
+    static final String ANYTHING = NAMESPACE + "Anything";
     /** A parameter of strings that are enums in Avro. */
     static final String ENUM = NAMESPACE + "Enum";
+
+    // Parameters that keep what only Avro knows. The name of the field or enum follows a dot at the end.
+    static final String RECORD_DOC = NAMESPACE + "record.doc";
+    static final String FIELD_DOC = NAMESPACE + "field.doc.";
+    static final String ENUM_DOC = NAMESPACE + "enum.doc.";
+    static final String ENUM_DEFAULT = NAMESPACE + "enum.default.";
+    /** Marks a default that belongs to the field, and not to its type. */
+    static final String FIELD_DEFAULT = NAMESPACE + "field.default";
+    /** The beginning of properties that are parameters in Connect, such as {@code avro.java.string}. */
+    static final String OF_AVRO = "avro";
 
     /** Items of an array that stands for a map whose keys are not strings. */
     static final String MAP_ENTRY = NAMESPACE + "MapEntry";

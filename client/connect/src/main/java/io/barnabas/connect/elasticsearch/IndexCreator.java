@@ -34,7 +34,7 @@ final class IndexCreator {
                 client.send("HEAD", "/" + index, "application/json", List.of()).status();
         if (status == 404) {
             ObjectNode settings = JsonNodeFactory.instance.objectNode();
-            settings.set("mappings", mapping(schema));
+            settings.set("mappings", mapping(schema, new HashSet<>()));
             Response response = client.send(
                     "PUT",
                     "/" + index,
@@ -49,8 +49,12 @@ final class IndexCreator {
         existing.add(index);
     }
 
-    /** The mapping of a field. Dates are text in the formats that {@link ConnectJson} writes. */
-    private static ObjectNode mapping(Schema schema) {
+    /**
+     * The mapping of a field. Dates are text in the formats that {@link ConnectJson} writes.
+     *
+     * @param path the fields of each struct around it
+     */
+    private static ObjectNode mapping(Schema schema, Set<List<Field>> path) {
         if (schema.name() != null) {
             switch (schema.name()) {
                 case Decimal.LOGICAL_NAME:
@@ -73,9 +77,9 @@ final class IndexCreator {
             case BOOLEAN -> type("boolean");
             case BYTES -> type("binary");
             case STRING -> text();
-            case ARRAY -> mapping(schema.valueSchema());
+            case ARRAY -> mapping(schema.valueSchema(), path);
             case MAP -> type("object");
-            case STRUCT -> object(schema);
+            case STRUCT -> object(schema, path);
         };
     }
 
@@ -90,12 +94,17 @@ final class IndexCreator {
         return text;
     }
 
-    private static ObjectNode object(Schema schema) {
+    private static ObjectNode object(Schema schema, Set<List<Field>> path) {
+        if (!path.add(schema.fields())) {
+            // The struct contains itself. The server maps the deeper levels when it sees them.
+            return type("object");
+        }
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         ObjectNode properties = object.putObject("properties");
         for (Field field : schema.fields()) {
-            properties.set(field.name(), mapping(field.schema()));
+            properties.set(field.name(), mapping(field.schema(), path));
         }
+        path.remove(schema.fields());
         return object;
     }
 }

@@ -11,12 +11,15 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -26,12 +29,12 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
-import org.apache.kafka.connect.errors.RetriableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AvroConverterTest {
     private MemoryRegistry registry;
@@ -61,15 +64,11 @@ class AvroConverterTest {
     }
 
     private void assertSurvives(Schema schema, Object value) {
-        byte[] data = converter().fromConnectData("t", schema, value);
+        byte[] data = converter("ignore.default.for.nullables", "true").fromConnectData("t", schema, value);
         SchemaAndValue back = converter().toConnectData("t", data);
 
         assertEquals(schema, back.schema());
-        if (value instanceof byte[] bytes) {
-            assertArrayEquals(bytes, (byte[]) back.value());
-        } else {
-            assertEquals(value, back.value());
-        }
+        assertEquals(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value, back.value());
     }
 
     @Test
@@ -95,14 +94,7 @@ class AvroConverterTest {
         assertEquals(
                 "{\"type\":\"bytes\",\"scale\":2,\"precision\":64,\"connect.version\":1,\"connect.parameters\":{\"scale\":\"2\"},"
                         + "\"connect.name\":\"org.apache.kafka.connect.data.Decimal\",\"logicalType\":\"decimal\"}",
-                sorted(registry.schemas.get(0)));
-    }
-
-    /** The order of properties has no meaning. Here it is the one in Confluent's documentation. */
-    private static String sorted(String schema) {
-        return schema.replace("\"logicalType\":\"decimal\",", "")
-                .replace("}", ",\"logicalType\":\"decimal\"}")
-                .replace("{\"scale\":\"2\",\"logicalType\":\"decimal\"}", "{\"scale\":\"2\"}");
+                registry.schemas.get(0));
     }
 
     @Test
@@ -254,21 +246,158 @@ class AvroConverterTest {
         assertEquals("B", struct.getString("e"));
         assertArrayEquals(new byte[] {9}, struct.getBytes("f"));
         byte[] again = converter().fromConnectData("t", record.schema(), struct);
-        assertEquals(
-                struct.getStruct("u"),
-                ((Struct) converter().toConnectData("t", again).value()).getStruct("u"));
+        Struct back = (Struct) converter().toConnectData("t", again).value();
+        assertEquals(struct.toString(), back.toString());
     }
 
     @Test
-    void shouldKeepTombstonesAndInferSimpleSchemas() {
+    void shouldKeepANamespaceWithAHyphen() {
+        Schema schema =
+                SchemaBuilder.struct().name("my-server.public.orders.Value").build();
+
+        assertSurvives(schema, new Struct(schema));
+    }
+
+    @Test
+    void shouldKeepTombstones() {
         assertNull(converter().fromConnectData("t", Schema.OPTIONAL_STRING_SCHEMA, null));
         assertEquals(SchemaAndValue.NULL, converter().toConnectData("t", null));
+    }
+
+    @Test
+    void shouldKeepValuesWithoutASchema() {
+        assertArrayEquals(
+                new byte[] {0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 2, 2, 'x', 0, 0},
+                converter().fromConnectData("t", null, "x"));
+        assertSurvives(null, "x");
+        assertSurvives(null, Map.of("a", Arrays.asList(1, 2L, null, Map.of(true, 1.5))));
+        assertThrows(DataException.class, () -> converter().fromConnectData("t", null, BigDecimal.ONE));
+    }
+
+    @Test
+    void shouldReadAndWriteRecursiveRecords() {
+        addRecordSchema("{'name':'i','type':'int'},{'name':'next','type':['null','R']}");
+        byte[] list = {2, 2, 4, 2, 6, 0};
+
+        SchemaAndValue record = converter().toConnectData("t", SchemaPrefix.prepend(1, list));
+
         assertEquals(
-                "x",
+                "Struct{i=1,next=Struct{i=2,next=Struct{i=3}}}", record.value().toString());
+        assertArrayEquals(
+                SchemaPrefix.prepend(2, list), converter().fromConnectData("t", record.schema(), record.value()));
+    }
+
+    @Test
+    void shouldWriteEnumsAndFixedDecimalsAsTheyWereRead() {
+        addRecordSchema("{'name':'e','type':{'type':'enum','name':'E','symbols':['A','B']}},"
+                + "{'name':'f','type':{'type':'fixed','name':'F','size':2,'logicalType':'decimal','precision':3}},"
+                + "{'name':'g','type':{'type':'fixed','name':'G','size':1,'logicalType':'decimal','precision':2}}");
+        byte[] encoded = {2, -1, -2, 7};
+        AvroConverter converter = converter("enhanced.avro.schema.support", "true");
+
+        SchemaAndValue record = converter.toConnectData("t", SchemaPrefix.prepend(1, encoded));
+        byte[] again = converter.fromConnectData("t", record.schema(), record.value());
+
+        assertArrayEquals(SchemaPrefix.prepend(2, encoded), again);
+        assertEquals(
+                "Struct{e=B,f=-2,g=7}",
+                converter.toConnectData("t", again).value().toString());
+    }
+
+    @Test
+    void shouldWriteTheDefaultInPlaceOfANull() {
+        Schema schema = SchemaBuilder.struct()
+                .field("a", SchemaBuilder.int32().optional().defaultValue(1).build())
+                .build();
+
+        assertArrayEquals(
+                new byte[] {0, 0, 0, 0, 1, 0, 2}, converter().fromConnectData("t", schema, new Struct(schema)));
+    }
+
+    @Test
+    void shouldGiveSchemasTheirVersionInTheRegistry() {
+        addRecordSchema("");
+        registry.version = 7;
+
+        assertEquals(
+                7,
                 converter()
-                        .toConnectData("t", converter().fromConnectData("t", null, "x"))
-                        .value());
-        assertThrows(DataException.class, () -> converter().fromConnectData("t", null, Map.of("a", 1)));
+                        .toConnectData("t", SchemaPrefix.prepend(1, new byte[0]))
+                        .schema()
+                        .version());
+    }
+
+    @Test
+    void shouldWriteAndReadTheGuidInAHeader() {
+        Headers headers = new RecordHeaders();
+        AvroConverter writer = converter(
+                "value.schema.id.serializer", "io.confluent.kafka.serializers.schema.id.HeaderSchemaIdSerializer");
+
+        byte[] data = writer.fromConnectData("t", headers, Schema.INT32_SCHEMA, 1);
+
+        assertArrayEquals(new byte[] {2}, data);
+        assertEquals(1, converter().toConnectData("t", headers, data).value());
+    }
+
+    @Test
+    void shouldReadAnIdInAHeaderAndRemoveItFromANewRecord() {
+        registry.schemas.add("\"int\"");
+        Headers headers = new RecordHeaders().add(SchemaPrefix.VALUE_HEADER, SchemaPrefix.prepend(1, new byte[0]));
+
+        assertEquals(1, converter().toConnectData("t", headers, new byte[] {2}).value());
+        byte[] data = converter().fromConnectData("t", headers, Schema.STRING_SCHEMA, "x");
+        assertEquals("x", converter().toConnectData("t", headers, data).value());
+    }
+
+    @Test
+    void shouldWaitForARegistryThatIsAway() {
+        registry.failures.addAll(List.of(503, 500));
+        byte[] data = converter().fromConnectData("t", Schema.INT32_SCHEMA, 1);
+        registry.failures.addAll(List.of(503, 500));
+
+        assertEquals(1, converter().toConnectData("t", data).value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403, 404, 503})
+    void shouldFailTheTaskIfTheRegistryCannotBeUsed(int status) {
+        AvroConverter converter = converter("schema.registry.wait.ms", "0");
+        registry.failures.addAll(List.of(status, status));
+
+        // Connect can skip a record after any exception.
+        assertThrows(Error.class, () -> converter.fromConnectData("t", Schema.INT32_SCHEMA, 1));
+        assertThrows(Error.class, () -> converter.toConnectData("t", SchemaPrefix.prepend(1, new byte[] {2})));
+    }
+
+    @Test
+    void shouldBlameTheRecordForAnIncompatibleSchema() {
+        registry.failures.add(409);
+
+        assertThrows(DataException.class, () -> converter().fromConnectData("t", Schema.INT32_SCHEMA, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rule.executors._default_.param.secret, key",
+        "generalized.sum.type.support, true",
+        "context.name.strategy, com.example.Contexts",
+        "scrub.invalid.names, yes"
+    })
+    void shouldRefuseSettingsThatDoNotWork(String name, String value) {
+        assertTrue(assertThrows(ConfigException.class, () -> converter(name, value))
+                .getMessage()
+                .contains(name));
+    }
+
+    @Test
+    void shouldReadRecordsInTheLatestVersionOnRequest() {
+        addRecordSchema("{'name':'a','type':'int'}");
+        addRecordSchema("{'name':'added','type':'int','default':3},{'name':'a','type':'long'}");
+
+        SchemaAndValue record =
+                converter("use.latest.version", "true").toConnectData("t", SchemaPrefix.prepend(1, new byte[] {2}));
+
+        assertEquals("Struct{added=3,a=1}", record.value().toString());
     }
 
     @Test
@@ -289,9 +418,9 @@ class AvroConverterTest {
         assertThrows(DataException.class, () -> converter().toConnectData("t", SchemaPrefix.prepend(99, new byte[0])));
         assertThrows(DataException.class, () -> converter().toConnectData("t", SchemaPrefix.prepend(1, new byte[0])));
         assertThrows(ConfigException.class, () -> converter("schema.registry.url", ""));
-        AvroConverter unreachable = converter();
+        AvroConverter unreachable = converter("schema.registry.wait.ms", "0");
         registry.close();
-        assertThrows(RetriableException.class, () -> unreachable.fromConnectData("t", null, 1));
+        assertThrows(Error.class, () -> unreachable.fromConnectData("t", null, 1));
     }
 
     @Test
@@ -337,8 +466,8 @@ class AvroConverterTest {
             value = {
                 "['null','int'] | [null] | [null]",
                 "{'type':'bytes','logicalType':'decimal','precision':3,'scale':1} | ['A'] | [6.5]",
-                "{'type':'record','name':'I','fields':[{'name':'i','type':'int'}]} | [{'i':1}] | null",
-                "['int','string'] | [1] | null",
+                "{'type':'record','name':'I','fields':[{'name':'i','type':'int'}]} | [{'i':1}] | [Struct{i=1}]",
+                "['int','string'] | [1] | [Struct{int=1}]",
                 "'int' | true | null"
             })
     void shouldReadRecordsWithAnyDefault(String items, String avroDefault, String connectDefault) {

@@ -2,6 +2,7 @@ package io.barnabas.connect.avro;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,6 +10,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A registry that accepts every schema and remembers the subjects. */
@@ -19,14 +23,30 @@ final class MemoryRegistry implements AutoCloseable {
     final List<String> schemas = new CopyOnWriteArrayList<>();
 
     final List<String> subjects = new CopyOnWriteArrayList<>();
+    /** The statuses with which the next requests fail. */
+    final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
+    /** The version of each schema in each subject. Null if the subjects do not exist. */
+    volatile Integer version;
+
     private final HttpServer server;
 
     MemoryRegistry() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/schemas/ids/", this::find);
-        server.createContext("/subjects/", this::register);
-        server.createContext("/subjects/t-value/versions/latest", this::latest);
+        serve("/schemas/", this::find);
+        serve("/subjects/", this::register);
+        serve("/subjects/t-value/versions/latest", this::latest);
         server.start();
+    }
+
+    private void serve(String path, HttpHandler handler) {
+        server.createContext(path, exchange -> {
+            Integer failure = failures.poll();
+            if (failure == null) {
+                handler.handle(exchange);
+            } else {
+                answer(exchange, failure, Map.of("error_code", failure, "message", "Failure " + failure));
+            }
+        });
     }
 
     String url() {
@@ -35,11 +55,12 @@ final class MemoryRegistry implements AutoCloseable {
 
     private void find(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        int id = Integer.parseInt(path.substring(path.lastIndexOf('/') + 1));
+        // The last group of a GUID is the id.
+        int id = Integer.parseInt(path.replaceAll(".*[/-]", ""));
         if (id > schemas.size()) {
             answer(exchange, 404, Map.of("error_code", 40403, "message", "Schema " + id + " not found"));
         } else {
-            answer(exchange, 200, Map.of("schema", schemas.get(id - 1)));
+            answer(exchange, 200, Map.of("schema", schemas.get(id - 1), "guid", new UUID(0, id)));
         }
     }
 
@@ -48,6 +69,13 @@ final class MemoryRegistry implements AutoCloseable {
     }
 
     private void register(HttpExchange exchange) throws IOException {
+        if (!exchange.getRequestURI().getPath().endsWith("/versions")) {
+            answer(
+                    exchange,
+                    version == null ? 404 : 200,
+                    version == null ? Map.of("error_code", 40401) : Map.of("version", version));
+            return;
+        }
         String schema = JSON.readTree(exchange.getRequestBody()).get("schema").textValue();
         subjects.add(exchange.getRequestURI().getPath().split("/")[2]);
         if (!schemas.contains(schema)) {

@@ -261,6 +261,24 @@ class ElasticsearchSinkTaskTest {
         assertEquals(3, server.requests.size());
     }
 
+    @Test
+    void shouldMapOneLevelOfARecursiveSchema() {
+        // Given
+        start(Map.of("schema.ignore", "false"));
+        SchemaBuilder schema = SchemaBuilder.struct().optional();
+        schema.field("next", schema);
+        server.willAnswer(404, "");
+        server.willAnswer(200, "{}");
+
+        // When
+        task.put(List.of(record(0, "a", schema, new Struct(schema))));
+
+        // Then
+        assertEquals(
+                "{\"mappings\":{\"properties\":{\"next\":{\"type\":\"object\"}}}}",
+                server.requests.get(1).body());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "index_closed_exception, closed",

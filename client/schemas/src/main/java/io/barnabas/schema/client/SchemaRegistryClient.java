@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 public final class SchemaRegistryClient {
     private static final int CACHED_SCHEMAS = 1000;
     private static final int CACHED_CHARS = 16 << 20;
+    private static final int SUBJECT_NOT_FOUND = 40_401;
 
     private final RegistryConnection connection;
     private final boolean normalizes;
@@ -76,6 +77,19 @@ public final class SchemaRegistryClient {
     /** The id of a schema that the subject has. */
     public int find(String subject, SchemaText schema) {
         return id("/subjects/" + encode(subject), subject, schema);
+    }
+
+    /** The version that a schema has in a subject, even if it is deleted softly. Null if the subject does not have it. */
+    public Integer versionOf(String subject, SchemaText schema) {
+        try {
+            JsonNode answer = connection.request("/subjects/" + encode(subject) + "?deleted=true", json(schema));
+            return answer.has("version") ? answer.get("version").asInt() : null;
+        } catch (SchemaRegistryException e) {
+            if (e.isUnknownSchema() || e.errorCode() == SUBJECT_NOT_FOUND) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     private int id(String path, String subject, SchemaText schema) {
