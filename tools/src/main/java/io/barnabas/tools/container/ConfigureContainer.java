@@ -116,10 +116,6 @@ public final class ConfigureContainer {
         // The plugins of the image, beside those of the user.
         String own = home.resolve("libs/plugins") + "," + home.resolve("components/tables");
         settings.merge("plugin.path", own, (user, image) -> user + "," + image);
-        // Our converter reads the same settings and writes the same bytes.
-        settings.replaceAll((name, value) -> value.equals("io.confluent.connect.avro.AvroConverter")
-                ? "io.barnabas.connect.avro.AvroConverter"
-                : value);
         container.write("connect.properties", settings);
     }
 
