@@ -57,6 +57,18 @@
         <configuration>
           <outputDirectory>${project.build.directory}/plugin</outputDirectory>
         </configuration>
+        <executions>
+          <execution>
+            <!-- OpenSearchNode, for the tests of the stack. -->
+            <phase>${test-jar.phase}</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

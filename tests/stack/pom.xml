@@ -34,6 +34,34 @@
       <artifactId>slf4j-reload4j</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- OpenSearchNode and its libraries: a real server for FileToSearchIT. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-connect</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.opensearch</groupId>
+      <artifactId>opensearch</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.opensearch.plugin</groupId>
+      <artifactId>transport-netty4-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-compression</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -2,7 +2,11 @@ package io.barnabas.connect.elasticsearch;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import io.barnabas.connect.elasticsearch.ElasticsearchSinkConfig.NullValues;
 import io.barnabas.connect.elasticsearch.ElasticsearchSinkConfig.WriteMethod;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.Header;
@@ -23,6 +28,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 final class BulkActions {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final ObjectReader OBJECTS = new ObjectMapper()
+            .readerForMapOf(Object.class)
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final SerializedString LINE_FEED = new SerializedString("\n");
     private static final int UPDATE_ATTEMPTS = 3;
 
@@ -31,6 +39,7 @@ final class BulkActions {
     private final boolean replaces;
     private final NullValues nullValues;
     private final String versionHeader;
+    private final String textField;
 
     BulkActions(ElasticsearchSinkConfig config) {
         this.config = config;
@@ -38,6 +47,7 @@ final class BulkActions {
         replaces = config.choice(ElasticsearchSinkConfig.WRITE_METHOD, WriteMethod.class) == WriteMethod.INSERT;
         nullValues = config.choice(ElasticsearchSinkConfig.NULL_VALUES, NullValues.class);
         versionHeader = config.getString(ElasticsearchSinkConfig.VERSION_HEADER);
+        textField = config.getString(ElasticsearchSinkConfig.TEXT_FIELD);
     }
 
     /**
@@ -46,7 +56,7 @@ final class BulkActions {
      * @throws DataException if the record has no valid document or id
      */
     Optional<BulkAction> of(SinkRecord record) {
-        Object value = record.value();
+        Object value = textField != null && record.value() instanceof String text ? document(text) : record.value();
         if (value == null && nullValues == NullValues.IGNORE) {
             return Optional.empty();
         }
@@ -56,15 +66,23 @@ final class BulkActions {
         }
         if (value != null && !(value instanceof Struct) && !(value instanceof Map)) {
             throw new DataException("The value is no object with fields but of type "
-                    + value.getClass().getSimpleName() + ". Use JsonConverter for JSON, or wrap the value with the"
-                    + " transformation HoistField.");
+                    + value.getClass().getSimpleName() + ". Set " + ElasticsearchSinkConfig.TEXT_FIELD
+                    + " for text, or wrap the value with the transformation HoistField.");
         }
         String index = config.indexOf(record.topic());
         // A transformation can merge topics. Only the original position is unique.
         String id = ignoresKey
                 ? record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
                 : idFromKey(record.key());
-        return Optional.of(new BulkAction(record, index + "/" + id, replaces, lines(record, index, id)));
+        return Optional.of(new BulkAction(record, index + "/" + id, replaces, lines(record, value, index, id)));
+    }
+
+    private Map<?, ?> document(String text) {
+        try {
+            return text.stripLeading().startsWith("{") ? OBJECTS.readValue(text) : Map.of(textField, text);
+        } catch (JsonProcessingException e) {
+            return Map.of(textField, text);
+        }
     }
 
     private static String idFromKey(Object key) {
@@ -79,11 +97,11 @@ final class BulkActions {
                 + "=true to store each record as a document of its own.");
     }
 
-    private byte[] lines(SinkRecord record, String index, String id) {
+    private byte[] lines(SinkRecord record, Object value, String index, String id) {
         ByteArrayOutputStream lines = new ByteArrayOutputStream(512);
         try (JsonGenerator out = JSON.createGenerator(lines)) {
             out.setRootValueSeparator(LINE_FEED);
-            boolean deletes = record.value() == null;
+            boolean deletes = value == null;
             out.writeStartObject();
             out.writeObjectFieldStart(deletes ? "delete" : replaces ? "index" : "update");
             out.writeStringField("_index", index);
@@ -97,7 +115,7 @@ final class BulkActions {
             out.writeEndObject();
             out.writeEndObject();
             if (!deletes) {
-                writeDocument(out, record);
+                writeDocument(out, record.value() instanceof String ? null : record.valueSchema(), value);
             }
             out.writeRaw('\n');
         } catch (IOException e) {
@@ -106,14 +124,14 @@ final class BulkActions {
         return lines.toByteArray();
     }
 
-    private void writeDocument(JsonGenerator out, SinkRecord record) throws IOException {
+    private void writeDocument(JsonGenerator out, Schema schema, Object value) throws IOException {
         if (replaces) {
-            ConnectJson.write(out, record.valueSchema(), record.value());
+            ConnectJson.write(out, schema, value);
             return;
         }
         out.writeStartObject();
         out.writeFieldName("doc");
-        ConnectJson.write(out, record.valueSchema(), record.value());
+        ConnectJson.write(out, schema, value);
         out.writeBooleanField("doc_as_upsert", true);
         out.writeEndObject();
     }

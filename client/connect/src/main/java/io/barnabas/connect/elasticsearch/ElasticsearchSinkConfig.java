@@ -31,6 +31,7 @@ final class ElasticsearchSinkConfig extends AbstractConfig {
     static final String IGNORE_SCHEMA = "schema.ignore";
     static final String WRITE_METHOD = "write.method";
     static final String VERSION_HEADER = "external.version.header";
+    static final String TEXT_FIELD = "text.field";
     static final String NULL_VALUES = "behavior.on.null.values";
     static final String MALFORMED_DOCUMENTS = "behavior.on.malformed.documents";
     static final String BATCH_SIZE = "batch.size";
@@ -212,6 +213,12 @@ final class ElasticsearchSinkConfig extends AbstractConfig {
                 null,
                 LOW,
                 "A header with the version of the document, a number that grows with each change. The default is the offset.");
+        definition.define(
+                TEXT_FIELD,
+                Type.STRING,
+                null,
+                LOW,
+                "Accepts values that are text. A JSON object becomes the document, and other text becomes this field of it.");
         definition.define(
                 NULL_VALUES,
                 Type.STRING,

@@ -33,6 +33,19 @@ class BulkActionsTest {
     }
 
     @Test
+    void shouldMakeDocumentsOfText() {
+        Map<String, String> documents = Map.of(
+                "{\"a\": [0.10000000000000000001, null]}", "{\"a\":[0.10000000000000000001,null]}",
+                "plain", "{\"line\":\"plain\"}",
+                "", "{\"line\":\"\"}",
+                "null", "{\"line\":\"null\"}",
+                "{} and more", "{\"line\":\"{} and more\"}");
+
+        documents.forEach((text, document) -> assertEquals(
+                document, lines(Map.of("text.field", "line"), record("k", text)).split("\n", -1)[1]));
+    }
+
+    @Test
     void shouldUpdateFields() {
         assertEquals(
                 """

@@ -10,10 +10,10 @@ import org.opensearch.node.NodeValidationException;
 import org.opensearch.transport.Netty4Plugin;
 
 /** A real server of OpenSearch inside the test's JVM. */
-final class OpenSearchNode extends Node {
+public final class OpenSearchNode extends Node {
     private static final String NAME = "test";
 
-    OpenSearchNode(Path home) {
+    public OpenSearchNode(Path home) {
         super(
                 InternalSettingsPreparer.prepareEnvironment(settings(home), Map.of(), null, () -> NAME),
                 List.of(Netty4Plugin.class),
@@ -21,7 +21,7 @@ final class OpenSearchNode extends Node {
     }
 
     /** Starts the server, and returns its URL. */
-    String startAndGetUrl() throws NodeValidationException {
+    public String startAndGetUrl() throws NodeValidationException {
         start();
         int port = injector()
                 .getInstance(org.opensearch.http.HttpServerTransport.class)

@@ -67,11 +67,14 @@ final class LocalStack implements AutoCloseable {
     /** Adds lines to a file in config/. As with some editors, the last one has no line break. */
     void set(String file, String... lines) {
         try {
-            Files.writeString(
-                    home.resolve("config").resolve(file), "\n" + String.join("\n", lines), StandardOpenOption.APPEND);
+            Files.writeString(config(file), "\n" + String.join("\n", lines), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    Path config(String file) {
+        return home.resolve("config").resolve(file);
     }
 
     String zooKeeper() {
