@@ -168,16 +168,19 @@ public final class Registrations {
     /** The canonical or normalized form, unless the schema has an id as the client has spelled it. */
     private Content toStore(Draft draft, Content content) {
         ParsedSchema parsed = texts.parse(draft.subject(), content);
+        Content stored = content;
         if (draft.normalize()) {
-            return content.withText(parsed.normalizedText())
+            stored = content.withText(parsed.normalizedText())
                     .withReferences(content.references().stream()
                             .distinct()
                             .sorted(NORMAL_ORDER)
                             .toList());
+        } else if (store.read(state -> state.idOf(draft.subject(), content)) == null) {
+            stored = content.withText(parsed.canonicalText());
         }
-        return store.read(state -> state.idOf(draft.subject(), content)) == null
-                ? content.withText(parsed.canonicalText())
-                : content;
+        // The other form can be longer, and exceed a limit that readers apply.
+        texts.parse(draft.subject(), stored);
+        return stored;
     }
 
     private static Store.Decision<SchemaVersion> decideImport(
