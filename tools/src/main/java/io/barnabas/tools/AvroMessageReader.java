@@ -95,7 +95,7 @@ final class AvroMessageReader implements MessageReader {
             return (topic, text, headers) -> text;
         }
         String id = settings.get(part + ".schema.id");
-        SchemaText text = id == null ? schema(part) : registry.byId(SchemaId.of(Integer.parseInt(id.trim())));
+        SchemaText text = id == null ? schema(part) : registry.byIdToWrite(SchemaId.of(Integer.parseInt(id.trim())));
         if (text.type() != SchemaType.AVRO) {
             throw new IllegalArgumentException("The schema " + id + " is not an Avro schema but " + text.type());
         }

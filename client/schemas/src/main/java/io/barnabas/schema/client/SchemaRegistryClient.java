@@ -98,8 +98,7 @@ public final class SchemaRegistryClient {
         if (known != null) {
             return known;
         }
-        int id = connection
-                .request(normalizes ? path + "?normalize=true" : path, json(schema))
+        int id = writable(connection.request(normalizes ? path + "?normalize=true" : path, json(schema)))
                 .path("id")
                 .asInt();
         ids.put(key, id);
@@ -136,6 +135,30 @@ public final class SchemaRegistryClient {
         return known;
     }
 
+    /** The same for a writer: it fails if the schema demands encryption, as do register, find and latest. */
+    public SchemaText byIdToWrite(SchemaId id) {
+        JsonNode answer =
+                writable(connection.request((id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id, null));
+        return id.guid() == null ? schema(answer, "") : byId(id);
+    }
+
+    /** Nothing here executes rules, so records would have the plaintext that such a rule protects. */
+    private static JsonNode writable(JsonNode schema) {
+        for (JsonNode rules : schema.path("ruleSet")) {
+            for (JsonNode rule : rules) {
+                if (rule.path("type").asText().startsWith("ENCRYPT")
+                        && !rule.path("disabled").asBoolean()) {
+                    throw new SchemaRegistryException(
+                            "The schema has the encryption rule " + rule.path("name")
+                                    + ". Barnabas encrypts no fields: use a serializer that executes rules",
+                            422,
+                            null);
+                }
+            }
+        }
+        return schema;
+    }
+
     private SchemaText byGuid(SchemaId guid) {
         String path = "/schemas/guids/" + guid;
         JsonNode answer;
@@ -162,7 +185,7 @@ public final class SchemaRegistryClient {
 
     /** The schema with this id in the context of a subject. It is not remembered. */
     public SchemaText byId(int id, String subject) {
-        return schema(requestById(id, subject), context(subject));
+        return schema(writable(requestById(id, subject)), context(subject));
     }
 
     /** The GUID of the schema with this id in the context of a subject. Empty if the registry is too old to have GUIDs. */
@@ -188,7 +211,7 @@ public final class SchemaRegistryClient {
     }
 
     private RegisteredSchema version(String subject, String path) {
-        JsonNode answer = connection.request("/subjects/" + encode(subject) + path, null);
+        JsonNode answer = writable(connection.request("/subjects/" + encode(subject) + path, null));
         return new RegisteredSchema(
                 answer.path("id").asInt(), answer.path("version").asInt(), schema(answer, context(subject)));
     }

@@ -50,6 +50,29 @@ class SchemaRegistryClientTest {
     }
 
     @Test
+    void shouldGiveWritersNoSchemaThatDemandsEncryption() {
+        String answer =
+                "{\"id\":1,\"schema\":\"a\",\"ruleSet\":{\"domainRules\":[{\"name\":\"pii\",\"type\":\"ENCRYPT\"}]}}";
+        List.of(
+                        "POST /subjects/s/versions",
+                        "GET /subjects/s/versions/latest",
+                        "GET /schemas/ids/1",
+                        "GET /schemas/ids/1?subject=s")
+                .forEach(request -> registry.answer(request, 200, answer));
+        SchemaRegistryClient client = client();
+
+        for (Executable writer : List.<Executable>of(
+                () -> client.register("s", SchemaText.of(SchemaType.AVRO, "a")),
+                () -> client.latest("s"),
+                () -> client.byId(1, "s"),
+                () -> client.byIdToWrite(SchemaId.of(1)))) {
+            String message = assertThrows(SchemaRegistryException.class, writer).getMessage();
+            assertTrue(message.contains("encryption rule \"pii\""), message);
+        }
+        assertEquals("a", client.byId(SchemaId.of(1)).text());
+    }
+
+    @Test
     void shouldRegisterASchemaOnce() {
         registry.answer("POST /subjects/a%2Fb%20c-value/versions", 200, "{\"id\":3}");
         SchemaRegistryClient client = client();

@@ -38,7 +38,7 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     @Override
     public void open(SerializationSchema.InitializationContext context, KafkaSinkContext sinkContext) {
         converter.open(RuntimeConverter.Context.create(RecordWriter.class.getClassLoader()));
-        values = new RowWriter(format, row -> (Row) converter.toExternal(row), registry::byId);
+        values = new RowWriter(format, row -> (Row) converter.toExternal(row), registry::byIdToWrite);
     }
 
     @Override

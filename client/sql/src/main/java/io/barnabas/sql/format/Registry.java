@@ -32,6 +32,11 @@ public final class Registry implements Serializable {
         return ask(() -> client().byId(id));
     }
 
+    /** @see SchemaRegistryClient#byIdToWrite */
+    public SchemaText byIdToWrite(SchemaId id) {
+        return ask(() -> client().byIdToWrite(id));
+    }
+
     /** @see SchemaRegistryClient#register */
     public SchemaId register(String subject, SchemaText schema) {
         return SchemaId.of(ask(() -> client().register(subject, schema)));
