@@ -50,7 +50,7 @@ final class AvroCompatibility {
         comparison.isReadable(reader, writer, "", true);
         return comparison.steps > MAX_STEPS
                 ? List.of("the schemas are too complex to be compared")
-                : comparison.reasons.stream().distinct().limit(MAX_REASONS).toList();
+                : comparison.reasons.stream().distinct().toList();
     }
 
     /** @param explains whether to add reasons */
@@ -190,7 +190,7 @@ final class AvroCompatibility {
     }
 
     private boolean fail(String path, Supplier<String> reason, boolean explains) {
-        if (explains) {
+        if (explains && reasons.size() < MAX_REASONS) {
             reasons.add(path.isEmpty() ? reason.get() : path + ": " + reason.get());
         }
         return false;

@@ -12,6 +12,7 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaEntity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,13 @@ final class AvroTree {
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+    /** Avro's parser copies the namespace into each name and alias. That may take this many times the memory of the text. */
+    private static final int MAX_EXPANSION = 16;
+
+    private static final int FREE_CHARS = 10_000;
+    /** Avro keeps the aliases of a type in a hash table that forged names can make quadratic. */
+    private static final int MAX_ALIASES = 1_000;
+
     private static final String TAGS = "confluent:tags";
     private static final Set<String> PRIMITIVES =
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
@@ -39,6 +47,9 @@ final class AvroTree {
     /** Definitions of named types and of fields. */
     private final List<Part> parts = new ArrayList<>();
 
+    private final Set<String> typeNames = new HashSet<>();
+    private long namespaceCharsLeft;
+
     /** @param scope the namespace of a type, or the full name of a field's record; can be empty */
     private record Part(String scope, String name, boolean isField, ObjectNode json) {
         String path() {
@@ -46,8 +57,9 @@ final class AvroTree {
         }
     }
 
-    /** @throws IllegalArgumentException if the text is not JSON, or has a name that is too long */
+    /** @throws IllegalArgumentException if the text is not JSON, defines a type twice, or exceeds a limit */
     AvroTree(String text) {
+        namespaceCharsLeft = FREE_CHARS + (long) MAX_EXPANSION * text.length();
         try {
             root = visit(JSON.readTree(text), "");
         } catch (JsonProcessingException e) {
@@ -57,6 +69,9 @@ final class AvroTree {
 
     /** Notes the parts of a type. Returns the type in a form that today's parser accepts. */
     private JsonNode visit(JsonNode type, String namespace) {
+        if (!PRIMITIVES.contains(type.asText())) {
+            spend(namespace.length());
+        }
         if (type instanceof ArrayNode union) {
             for (int i = 0; i < union.size(); i++) {
                 union.set(i, visit(union.get(i), namespace));
@@ -89,11 +104,27 @@ final class AvroTree {
         Part named = new Part(namespace, name.substring(dot + 1), false, type);
         parts.add(named);
         String fullName = named.path();
+        if (!typeNames.add(fullName)) {
+            throw new IllegalArgumentException("it defines " + fullName + " twice. Use only the name the second time");
+        }
+        int aliases = type.path("aliases").size();
+        if (aliases > MAX_ALIASES) {
+            throw new IllegalArgumentException("a type has more than " + MAX_ALIASES + " aliases");
+        }
+        spend((long) aliases * namespace.length());
         for (JsonNode element : type.path("fields")) {
             if (element instanceof ObjectNode field) {
                 parts.add(new Part(fullName, bounded(field.path("name").asText()), true, field));
                 visitMember(field, "type", namespace);
             }
+        }
+    }
+
+    private void spend(long chars) {
+        namespaceCharsLeft -= chars;
+        if (namespaceCharsLeft < 0) {
+            throw new IllegalArgumentException(
+                    "its full names are more than " + MAX_EXPANSION + " times as long as its text");
         }
     }
 

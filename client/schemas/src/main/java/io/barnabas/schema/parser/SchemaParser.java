@@ -11,6 +11,8 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 public final class SchemaParser {
     /** With its references. The registry keeps each schema in one record, which has at most 1 MiB by default. */
     private static final int MAX_CHARS = 2 << 20;
+    /** Larger schemas are parsed one at a time, because parsing takes up to a hundred times the memory of the text. */
+    private static final int SMALL_CHARS = 64 << 10;
     /** Parsers and comparisons call themselves for each level. */
     private static final int MAX_DEPTH = 200;
 
@@ -27,6 +29,15 @@ public final class SchemaParser {
             throw new InvalidSchemaException("The schema and its references have " + chars + " characters. At most "
                     + MAX_CHARS + " are allowed");
         }
+        if (chars <= SMALL_CHARS) {
+            return parseChecked(text);
+        }
+        synchronized (SchemaParser.class) {
+            return parseChecked(text);
+        }
+    }
+
+    private static ParsedSchema parseChecked(SchemaText text) throws InvalidSchemaException {
         try {
             return switch (text.type()) {
                 case AVRO -> AvroSchema.parse(text);

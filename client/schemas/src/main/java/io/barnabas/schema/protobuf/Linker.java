@@ -66,6 +66,7 @@ final class Linker {
      * @throws IllegalArgumentException if it has a syntax error or exceeds a limit
      */
     File read(String path, String text) {
+        symbols.allowFor(text.length());
         return link(path, ProtoParser.parse(BASE64.matcher(text).matches() ? descriptorToText(text) : text));
     }
 
@@ -76,9 +77,14 @@ final class Linker {
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new IllegalArgumentException("it is neither a text nor an encoded descriptor", e);
         }
+        // The limits must apply before the conversion, which is slow.
+        Symbols counted = new Symbols();
+        counted.allowFor(base64.length());
+        counted.declare(descriptor);
         loadImports(descriptor);
         if (descriptor.getDependencyList().contains(DESCRIPTORS.getName())) {
             // The file can define its own options. They are known once it is linked without them.
+            symbols.allowFor(base64.length());
             link("", ProtoParser.parse(DescriptorForm.toText(descriptor, ExtensionRegistry.getEmptyRegistry())));
         }
         return DescriptorForm.toText(descriptor, extensions);

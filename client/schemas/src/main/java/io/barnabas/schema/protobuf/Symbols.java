@@ -21,8 +21,14 @@ final class Symbols {
     /** Each declaration repeats the name of its scope in memory. Ordinary schemas of the largest size need a third of this. */
     private static final int MAX_SCOPE_CHARS = 16 << 20;
 
+    private static final int MIN_CHARS_PER_PART = 5;
+    private static final int MAX_EXPANSION = 32;
+    /** Enough for the declarations of all built-in files. */
+    private static final int FREE_CHARS = 10_000;
+
     private final Map<String, FieldDescriptorProto.Type> types = new HashMap<>();
     private final Set<String> extensions = new HashSet<>();
+    private long chars = FREE_CHARS;
     private long parts;
     private long scopeChars;
 
@@ -41,19 +47,36 @@ final class Symbols {
         });
     }
 
+    /** Allows for a further text. Caches weigh a schema by its texts, so a short one must not take much memory. */
+    void allowFor(int textChars) {
+        chars += textChars;
+    }
+
     private void count(String scope, List<UninterpretedOption> options) {
-        parts++;
+        add(1, scope.length());
         for (UninterpretedOption option : options) {
-            parts += OptionValue.path(option).length
-                    + option.getAggregateValue().chars().filter(c -> c == '{').count();
+            add(0, scope.length() + OptionValue.name(option).length());
+            add(
+                    OptionValue.path(option).length
+                            + option.getAggregateValue()
+                                    .chars()
+                                    .filter(c -> c == '{')
+                                    .count(),
+                    0);
         }
-        if (parts > MAX_PARTS) {
-            throw new IllegalArgumentException("it has more than " + MAX_PARTS + " declarations and options");
+    }
+
+    private void add(long moreParts, int moreNameChars) {
+        parts += moreParts;
+        scopeChars += moreNameChars;
+        long maxParts = Math.min(MAX_PARTS, chars / MIN_CHARS_PER_PART);
+        if (parts > maxParts) {
+            throw new IllegalArgumentException("it has more than " + maxParts + " declarations and options");
         }
-        scopeChars += (1L + options.size()) * scope.length();
-        if (scopeChars > MAX_SCOPE_CHARS) {
+        long maxScopeChars = Math.min(MAX_SCOPE_CHARS, chars * MAX_EXPANSION);
+        if (scopeChars > maxScopeChars) {
             throw new IllegalArgumentException(
-                    "its full names have more than " + MAX_SCOPE_CHARS + " characters together");
+                    "its full names have more than " + maxScopeChars + " characters together");
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 public final class RecordText {
     private static final int CACHED_SCHEMAS = 200;
     /** A parsed schema takes many times the memory of its text. */
-    private static final int CACHED_CHARS = 2 << 20;
+    private static final int CACHED_CHARS = 1 << 20;
 
     private final Function<SchemaId, SchemaText> schemas;
     private final UnaryOperator<BinaryInput> limits;
@@ -57,8 +57,7 @@ public final class RecordText {
         SchemaId id = SchemaPrefix.schemaId(data);
         Parsed known = parsed.get(id);
         if (known == null) {
-            known = parse(id);
-            parsed.put(id, known);
+            known = parse(id, schemas.apply(id));
         }
         ParsedSchema schema = known.schema();
         BinaryInput input = new BinaryInput(data, SchemaPrefix.size(data));
@@ -71,10 +70,15 @@ public final class RecordText {
         return new Decoded(id, schema.type(), json);
     }
 
-    private Parsed parse(SchemaId id) {
+    /** Threads that need the same schema share one copy. */
+    private synchronized Parsed parse(SchemaId id, SchemaText text) {
         try {
-            SchemaText text = schemas.apply(id);
-            return new Parsed(SchemaParser.parse(text), text.chars());
+            Parsed known = parsed.get(id);
+            if (known == null) {
+                known = new Parsed(SchemaParser.parse(text), text.chars());
+                parsed.put(id, known);
+            }
+            return known;
         } catch (InvalidSchemaException e) {
             throw new RecordFormatException("The schema " + id + " of the record cannot be used. " + e.getMessage(), e);
         }

@@ -98,6 +98,14 @@ class AvroSchemaTest {
     }
 
     @Test
+    void shouldRefuseATypeThatIsDefinedTwice() {
+        String field = "{\"name\":\"%s\",\"type\":{\"type\":\"fixed\",\"name\":\"F\",\"size\":1}}";
+
+        assertThrows(
+                InvalidSchemaException.class, () -> parse(record(field.formatted("a") + "," + field.formatted("b"))));
+    }
+
+    @Test
     void shouldTakeAnObjectAroundANameForTheName() throws InvalidSchemaException {
         String list = record("{\"name\":\"next\",\"type\":[\"null\",{\"type\":\"array\",\"items\":%s}]}");
 

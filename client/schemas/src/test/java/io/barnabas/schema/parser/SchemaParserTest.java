@@ -20,6 +20,26 @@ class SchemaParserTest {
                 text, SchemaParser.parse(SchemaText.of(SchemaType.JSON, text)).canonicalText());
     }
 
+    /** The parsers copy a long name for each short part. Each row is allowed with a few parts. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "AVRO|{\"type\":\"fixed\",\"size\":1,\"name\":\"X.F\",\"aliases\":[PARTS\"a\"]}|\"a\",",
+                "PROTOBUF|option (X) = [PARTS 1];|1,"
+            })
+    void shouldRefuseShortTextsThatTakeMuchMemory(SchemaType type, String pattern, String part)
+            throws InvalidSchemaException {
+        String text = pattern.replace("X", "n".repeat(490));
+        SchemaParser.parse(SchemaText.of(type, text.replace("PARTS", part.repeat(10))));
+
+        SchemaText bomb = SchemaText.of(type, text.replace("PARTS", part.repeat(900)));
+        String message = assertThrows(InvalidSchemaException.class, () -> SchemaParser.parse(bomb))
+                .getMessage();
+
+        assertTrue(message.contains("its full names"), message);
+    }
+
     /** With thousands of types inside, such a name takes gigabytes. */
     @ParameterizedTest
     @CsvSource(

@@ -183,7 +183,7 @@ class RecordTextTest {
         List<Integer> asked = new ArrayList<>();
         RecordText text = new RecordText(id -> {
             asked.add(id.id());
-            return SchemaText.of(SchemaType.AVRO, "\"null\"" + " ".repeat(1_000_000));
+            return SchemaText.of(SchemaType.AVRO, "\"null\"" + " ".repeat(500_000));
         });
 
         // When
