@@ -30,11 +30,15 @@ public final class Guids {
         return FORMAT.matcher(text).matches() ? Optional.of(UUID.fromString(text)) : Optional.empty();
     }
 
-    static UUID derive(Content content) {
+    static UUID derive(Subject subject, Content content) {
         MessageDigest md5 = md5();
         md5.update(content.text().getBytes(UTF_8));
         for (SchemaReference reference : content.references()) {
-            md5.update((reference.name() + reference.subject()).getBytes(UTF_8));
+            // The same reference means another schema in each context.
+            String target = subject.isInDefaultContext()
+                    ? reference.subject()
+                    : subject.resolve(reference.subject()).toString();
+            md5.update((reference.name() + target).getBytes(UTF_8));
             md5.update(ByteBuffer.allocate(Integer.BYTES)
                     .putInt(reference.version())
                     .flip());

@@ -1,6 +1,7 @@
 package io.barnabas.registry.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -141,6 +142,15 @@ public final class RegistryState {
                 .toList();
     }
 
+    /** The GUID of a new schema: the derived one, unless that names another schema, such as the same text of another type. */
+    public UUID guidFor(Subject subject, Content content) {
+        UUID guid = Guids.derive(subject, content);
+        while (!byGuid(guid).stream().allMatch(version -> version.content().equals(content))) {
+            guid = UUID.nameUUIDFromBytes(guid.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        return guid;
+    }
+
     /** Notes whether a context has a record of its own. Confluent's registry lists only those that do. */
     public void setDeclared(String context, boolean isDeclared) {
         if (isDeclared) {
@@ -166,13 +176,13 @@ public final class RegistryState {
         return select(subject, version -> !version.isDeleted());
     }
 
-    /** The versions that use one directly and are not deleted. */
-    public List<SchemaVersion> referencing(SchemaVersion target) {
+    /** The versions that use one directly. */
+    public List<SchemaVersion> referencing(SchemaVersion target, boolean includeDeleted) {
         List<SchemaVersion> found = new ArrayList<>();
         for (String context : contexts.keySet()) {
             found.addAll(select(
                     new Subject(context, ""),
-                    version -> !version.isDeleted()
+                    version -> (includeDeleted || !version.isDeleted())
                             && version.content().references().stream()
                                     .anyMatch(reference -> reference.version() == target.version()
                                             && version.subject()

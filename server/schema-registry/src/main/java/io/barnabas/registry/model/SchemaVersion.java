@@ -15,7 +15,7 @@ import java.util.UUID;
 public record SchemaVersion(
         Subject subject, int version, int id, UUID guid, Content content, boolean isDeleted, ObjectNode otherFields) {
     public SchemaVersion {
-        guid = guid == null ? Guids.derive(content) : guid;
+        guid = guid == null ? Guids.derive(subject, content) : guid;
     }
 
     /** A new version. */
@@ -23,9 +23,9 @@ public record SchemaVersion(
         this(subject, version, id, guid, content, false, null);
     }
 
-    /** Whether another kind of registry has chosen a GUID that only the record can tell. */
-    public boolean hasForeignGuid() {
-        return !guid.equals(Guids.derive(content));
+    /** Whether its GUID is not the derived one, so that only the record can tell it. */
+    public boolean hasOwnGuid() {
+        return !guid.equals(Guids.derive(subject, content));
     }
 
     public SchemaVersion deleted() {

@@ -46,7 +46,7 @@ public final class Deletions {
         if (!permanently && version.isDeleted()) {
             throw new RegistryException(40406, name + " was soft deleted.Set permanent=true to delete permanently");
         }
-        throwIfReferenced(state, version);
+        throwIfReferenced(state, version, permanently);
         List<Change> changes = new ArrayList<>();
         changes.add(permanently ? Change.remove(version) : Change.put(version.deleted()));
         boolean isLast = state.versions(subject).values().stream()
@@ -57,8 +57,9 @@ public final class Deletions {
         return new Store.Decision<>(changes, version.version());
     }
 
-    private static void throwIfReferenced(RegistryState state, SchemaVersion version) {
-        if (!state.referencing(version).isEmpty()) {
+    /** Records can still name a schema that is deleted softly, so what it uses must stay readable. */
+    private static void throwIfReferenced(RegistryState state, SchemaVersion version, boolean permanently) {
+        if (!state.referencing(version, permanently).isEmpty()) {
             throw new RegistryException(
                     42206,
                     "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + version.subject()
@@ -102,7 +103,7 @@ public final class Deletions {
                     40404, "Subject '" + subject + "' was soft deleted.Set permanent=true to delete permanently");
         }
         List<SchemaVersion> deleted = permanently ? all : live;
-        deleted.forEach(version -> throwIfReferenced(state, version));
+        deleted.forEach(version -> throwIfReferenced(state, version, permanently));
         List<Change> changes = new ArrayList<>();
         if (permanently) {
             all.forEach(version -> changes.add(Change.remove(version)));

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the version that means the same as a schema, however the client and the registry that stored it have spelled it. */
@@ -53,22 +54,27 @@ final class Matches {
         return withContract(versions, draft.sent())
                 .filter(version -> version.content().withContract(draft.sent()).equals(sent))
                 .findFirst()
-                .or(() -> byContract(draft, withSameSchema(draft, versions, false)));
+                .or(() -> byContract(draft, withSameSchema(draft, versions, false), contract -> draft.config()
+                        .complete(contract)
+                        .equals(contract)));
     }
 
-    /** The answer to a lookup. It creates nothing, so it also takes a version that has only the schema in common. */
+    /** The answer to a lookup. It creates nothing, so it takes more versions. */
     Optional<SchemaVersion> lookUp(Draft draft, List<SchemaVersion> versions) {
-        return registered(draft, versions).or(() -> {
-            List<SchemaVersion> same = withSameSchema(draft, versions, true);
-            return byContract(draft, same)
-                    .or(() -> draft.sent().equals(Contract.NONE) ? same.stream().findFirst() : Optional.empty());
-        });
+        return registered(draft, versions)
+                .or(() -> byContract(draft, withSameSchema(draft, versions, true), contract -> true));
     }
 
-    private static Optional<SchemaVersion> byContract(Draft draft, List<SchemaVersion> versions) {
+    /** @param suffices whether a version with another contract will do for a request without one */
+    private static Optional<SchemaVersion> byContract(
+            Draft draft, List<SchemaVersion> versions, Predicate<Contract> suffices) {
         return withContract(versions, draft.sent())
                 .findFirst()
-                .or(() -> withContract(versions, draft.content().contract()).findFirst());
+                .or(() -> withContract(versions, draft.content().contract()).findFirst())
+                .or(() -> versions.stream()
+                        .filter(version -> draft.sent().equals(Contract.NONE)
+                                && suffices.test(version.content().contract()))
+                        .findFirst());
     }
 
     private static Stream<SchemaVersion> withContract(List<SchemaVersion> versions, Contract contract) {
@@ -92,6 +98,8 @@ final class Matches {
                     boolean isSame = draft.normalize() || isLookup && stored.mayBeReordered()
                             ? wanted.normalized().equals(stored.normalized())
                                     && Set.copyOf(content.references()).equals(Set.copyOf(references))
+                                    && texts.resolve(draft.subject(), content.references())
+                                            .equals(texts.resolve(draft.subject(), references))
                             : wanted.canonical().equals(stored.canonical())
                                     && content.references().equals(references);
                     return isSame

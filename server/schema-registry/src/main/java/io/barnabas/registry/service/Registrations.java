@@ -170,11 +170,14 @@ public final class Registrations {
         ParsedSchema parsed = texts.parse(draft.subject(), content);
         Content stored = content;
         if (draft.normalize()) {
+            List<SchemaReference> sorted = content.references().stream()
+                    .distinct()
+                    .sorted(NORMAL_ORDER)
+                    .toList();
+            boolean keepsMeaning =
+                    texts.resolve(draft.subject(), sorted).equals(texts.resolve(draft.subject(), content.references()));
             stored = content.withText(parsed.normalizedText())
-                    .withReferences(content.references().stream()
-                            .distinct()
-                            .sorted(NORMAL_ORDER)
-                            .toList());
+                    .withReferences(keepsMeaning ? sorted : content.references());
         } else if (store.read(state -> state.idOf(draft.subject(), content)) == null) {
             stored = content.withText(parsed.canonicalText());
         }
@@ -209,12 +212,15 @@ public final class Registrations {
     private static Store.Decision<SchemaVersion> decideNext(
             RegistryState state, Subject subject, int version, Content content) {
         Integer knownId = state.idOf(subject, content);
+        if (knownId == null && state.maxId(subject) == Integer.MAX_VALUE) {
+            throw RegistryException.notPermitted("The context of subject " + subject + " has no higher id left");
+        }
         Store.Decision<SchemaVersion> decision =
                 put(state, subject, version, knownId == null ? state.maxId(subject) + 1 : knownId, content);
         // The new version replaces a deleted one with the same content, unless a schema still uses that one.
         state.versions(subject).values().stream()
                 .filter(old -> old.isDeleted() && old.content().equals(content))
-                .filter(old -> state.referencing(old).isEmpty())
+                .filter(old -> state.referencing(old, true).isEmpty())
                 .map(Change::remove)
                 .forEach(decision.changes()::add);
         return decision;
@@ -223,7 +229,9 @@ public final class Registrations {
     private static Store.Decision<SchemaVersion> put(
             RegistryState state, Subject subject, int version, int id, Content content) {
         List<SchemaVersion> sameId = state.byId(subject.context(), id);
-        UUID guid = sameId.isEmpty() ? null : sameId.get(0).guid();
+        UUID guid = sameId.isEmpty()
+                ? state.guidFor(subject, content)
+                : sameId.get(0).guid();
         SchemaVersion added = new SchemaVersion(subject, version, id, guid, content);
         List<Change> changes = new ArrayList<>();
         if (!subject.isInDefaultContext() && !state.isDeclared(subject.context())) {

@@ -27,12 +27,9 @@ public final class SchemaTexts {
     private static final int LATEST = -1;
     private static final int MAX_CACHED = 200;
     /** A parsed schema takes many times the memory of its text. */
-    private static final int MAX_CACHED_CHARS = 2 << 20;
-    /** Larger schemas are parsed one at a time, because parsing takes even more. */
-    private static final int SMALL_CHARS = 64 << 10;
+    private static final int MAX_CACHED_CHARS = 1 << 20;
 
     private final Store store;
-    private final Object largeSchemas = new Object();
     private final BoundedCache<SchemaText, Parsed> parsed =
             new BoundedCache<>(MAX_CACHED, MAX_CACHED_CHARS, Parsed::chars);
 
@@ -50,27 +47,22 @@ public final class SchemaTexts {
      */
     public ParsedSchema parse(Subject subject, Content content) {
         SchemaText text = new SchemaText(
-                type(content.type()), content.text(), content.references(), store.read(state -> new Resolution(state)
-                        .resolve(subject, content.references())));
-        try {
-            if (text.chars() <= SMALL_CHARS) {
-                return parse(text);
-            }
-            synchronized (largeSchemas) {
-                return parse(text);
-            }
-        } catch (InvalidSchemaException e) {
-            throw invalid(subject, content, e);
-        }
-    }
-
-    private ParsedSchema parse(SchemaText text) throws InvalidSchemaException {
+                type(content.type()), content.text(), content.references(), resolve(subject, content.references()));
         Parsed known = parsed.get(text);
         if (known == null) {
-            known = new Parsed(SchemaParser.parse(text), text.chars());
+            try {
+                known = new Parsed(SchemaParser.parse(text), text.chars());
+            } catch (InvalidSchemaException e) {
+                throw invalid(subject, content, e);
+            }
             parsed.put(text, known);
         }
         return known.schema();
+    }
+
+    /** The texts that references lead to, by name. If they lead to several versions of a name, their order decides. */
+    Map<String, String> resolve(Subject subject, List<SchemaReference> references) {
+        return store.read(state -> new Resolution(state).resolve(subject, references));
     }
 
     static RegistryException invalid(Subject subject, Content content, InvalidSchemaException e) {

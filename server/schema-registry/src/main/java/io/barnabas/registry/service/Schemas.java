@@ -132,7 +132,7 @@ public final class Schemas {
 
     /** The ids of the schemas that use a version directly. */
     public List<Integer> referencedBy(SchemaVersion version) {
-        return store.read(state -> state.referencing(version).stream()
+        return store.read(state -> state.referencing(version, false).stream()
                 .map(SchemaVersion::id)
                 .distinct()
                 .sorted()

@@ -114,6 +114,7 @@ public final class Settings {
         }
         store.write(() -> store.read(state -> {
             throwIfReadOnly(scope, state.modeFor(scope));
+            throwIfChained(state, scope, changes.path(Config.ALIAS));
             ObjectNode old = state.config(scope);
             ObjectNode changed = copyOf(old).<ObjectNode>setAll(changes).removeNulls();
             return changed.equals(copyOf(old))
@@ -121,6 +122,20 @@ public final class Settings {
                     : new Store.Decision<>(List.of(Change.config(scope, changed)), null);
         }));
         return accepted;
+    }
+
+    /** Only one alias is followed, so a write at the start of a chain would skip the checks of its end. */
+    private static void throwIfChained(RegistryState state, Subject alias, JsonNode name) {
+        if (!name.asText().isEmpty()) {
+            Subject target = alias.resolve(name.asText());
+            require(
+                    !target.equals(alias)
+                            && state.resolveAlias(target).equals(target)
+                            && !state.aliases().containsKey(alias),
+                    Config.ALIAS,
+                    name,
+                    "an alias cannot stand for an alias");
+        }
     }
 
     /** @throws RegistryException if the value could not have its effect */

@@ -29,7 +29,7 @@ public record Change(byte[] key, byte[] value) {
         ObjectNode value = object().put("subject", version.subject().toString())
                 .put("version", version.version())
                 .put("id", version.id());
-        if (version.hasForeignGuid()) {
+        if (version.hasOwnGuid()) {
             value.put("guid", version.guid().toString());
         }
         if (!content.type().equals("AVRO")) {

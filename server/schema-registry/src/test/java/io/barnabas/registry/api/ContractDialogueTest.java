@@ -24,6 +24,10 @@ class ContractDialogueTest extends Dialogues {
                   200 {USER1}
                 GET /contexts/.x/schemas?aliases=true&limit=1
                   200 [{"subject":":.x:real","version":1,"id":1,USER1,"aliases":[":.x:other"]}]
+                PUT /config/:.x:third {"alias":"other"}
+                  422 ...{"error_code":422}
+                PUT /config/:.x:real {"alias":"third"}
+                  422 ...{"error_code":422}
                 PUT /config/:.x:other {"alias":null}
                   200 {"alias":null}
                 GET /subjects/:.x:other/versions
@@ -68,8 +72,14 @@ class ContractDialogueTest extends Dialogues {
                   200 ...{"id":2,"metadata":MERGED}
                 POST /subjects/s/versions {"metadata":{"sensitive":[]}}
                   200 ...{"id":3,USER2,"metadata":{"properties":{"a":"default","b":"default","c":"override"}}}
+                POST /subjects/s/versions {USER1}
+                  200 ...{"id":1}
+                PUT /config/s {"overrideMetadata":{"properties":{"c":"new"}}}
+                  200 ...{}
                 POST /subjects/s {USER1}
                   200 ...{"id":1}
+                POST /subjects/s/versions {USER1}
+                  200 ...{"id":4}
                 GET /subjects/s/metadata?key=a&value=default&key=b&value=1
                   200 ...{"version":2}
                 GET /subjects/s/metadata?key=a&value=other

@@ -317,6 +317,13 @@ class RestDialogueTest extends Dialogues {
     }
 
     @Test
+    void shouldRefuseARequestWithTooManyTokens() throws Exception {
+        String request = "{\"schema\":\"\\\"int\\\"\",\"junk\":[" + "[],".repeat(100_000) + "1]}";
+
+        assertEquals(400, send("POST", "/subjects/s/versions", request).status());
+    }
+
+    @Test
     void shouldReturnProtobufAsDescriptorOnRequest() throws Exception {
         play(
                 """

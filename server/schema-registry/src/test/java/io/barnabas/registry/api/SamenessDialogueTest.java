@@ -111,6 +111,65 @@ class SamenessDialogueTest extends Dialogues {
     }
 
     @Test
+    void shouldNotGiveOneGuidToTwoSchemas() throws Exception {
+        play(
+                """
+                POST /subjects/a/versions {"schema":"{`type`:`string`,`a`:1}"}
+                  200 {"id":1,"guid":"GUID"}
+                POST /subjects/j/versions {"schemaType":"JSON","schema":"{`type`:`string`,`a`:1}"}
+                  200 {"id":2}
+                GET /schemas/guids/GUID/ids
+                  200 [{"context":".","id":1}]
+                """
+                        .replace("GUID", "d1e20bf1-8d05-6af6-c445-c15cc032fe52"));
+    }
+
+    @Test
+    void shouldNotReorderReferencesThatLeadToTwoVersionsOfAType() throws Exception {
+        play(
+                """
+                PUT /config {"compatibility":"NONE","normalize":true}
+                  200 ...{}
+                POST /subjects/c/versions {"schema":"{`type`:`fixed`,`name`:`C`,`size`:1}"}
+                  200 {"id":1}
+                POST /subjects/c/versions {"schema":"{`type`:`fixed`,`name`:`C`,`size`:2}"}
+                  200 {"id":2}
+                POST /subjects/b/versions {"schema":"[`C`]","references":[{"name":"C","subject":"c","version":1}]}
+                  200 {"id":3}
+                POST /subjects/s/versions {"schema":"[`C`]","references":[NEW,OLD]}
+                  200 {"id":4}
+                GET /schemas/ids/4?format=resolved
+                  200 ...{"schema":"[{`type`:`fixed`,`name`:`C`,`size`:2}]"}
+                POST /subjects/s {"schema":"[`C`]","references":[OLD,NEW]}
+                  404 ...{"error_code":40403}
+                """
+                        .replace("NEW", "{\"name\":\"C\",\"subject\":\"c\",\"version\":2}")
+                        .replace("OLD", "{\"name\":\"B\",\"subject\":\"b\",\"version\":1}"));
+    }
+
+    @Test
+    void shouldKeepWhatASoftlyDeletedSchemaUses() throws Exception {
+        play(
+                """
+                POST /subjects/p/versions {"schema":"PART"}
+                  200 {"id":1}
+                POST /subjects/s/versions {"schema":"[`P`]","references":[{"name":"P","subject":"p","version":1}]}
+                  200 {"id":2}
+                DELETE /subjects/s
+                  200 [1]
+                DELETE /subjects/p
+                  200 [1]
+                DELETE /subjects/p?permanent=true
+                  422 ...{"error_code":42206}
+                POST /subjects/p/versions {"schema":"PART"}
+                  200 {"id":1}
+                GET /schemas/ids/2?format=resolved
+                  200 ...{"schema":"[PART]"}
+                """
+                        .replace("PART", "{`type`:`fixed`,`name`:`P`,`size`:1}"));
+    }
+
+    @Test
     void shouldKeepAStoredGuidInEverySubjectAndAfterADeletion() throws Exception {
         String guid = "00000000-0000-0000-0000-00000000000a";
         Change record = new Change(
@@ -145,6 +204,6 @@ class SamenessDialogueTest extends Dialogues {
                 GET /subjects/:.x:s/versions/1?referenceFormat=qualified
                   200 ...{"references":[{"name":"P","subject":":.x:p","version":1}]}
                 """
-                        .replace("GUID", "59c210b0-02a3-393e-38ce-b2c11b4fe238"));
+                        .replace("GUID", "eac339b9-77ec-3bfe-7854-9b686ce3139c"));
     }
 }
