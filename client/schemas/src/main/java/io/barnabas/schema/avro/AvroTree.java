@@ -32,6 +32,8 @@ final class AvroTree {
     private static final int FREE_CHARS = 10_000;
     /** Avro keeps the aliases of a type in a hash table that forged names can make quadratic. */
     private static final int MAX_ALIASES = 1_000;
+    /** The time to link a chain of types grows with the square of its length. */
+    private static final int MAX_TYPES = 5_000;
 
     private static final String TAGS = "confluent:tags";
     private static final Set<String> PRIMITIVES =
@@ -106,6 +108,9 @@ final class AvroTree {
         String fullName = named.path();
         if (!typeNames.add(fullName)) {
             throw new IllegalArgumentException("it defines " + fullName + " twice. Use only the name the second time");
+        }
+        if (typeNames.size() > MAX_TYPES) {
+            throw new IllegalArgumentException("it defines more than " + MAX_TYPES + " types");
         }
         int aliases = type.path("aliases").size();
         if (aliases > MAX_ALIASES) {

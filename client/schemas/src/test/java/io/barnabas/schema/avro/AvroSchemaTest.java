@@ -16,6 +16,7 @@ import io.barnabas.schema.parser.SchemaParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AvroSchemaTest {
@@ -103,6 +104,16 @@ class AvroSchemaTest {
 
         assertThrows(
                 InvalidSchemaException.class, () -> parse(record(field.formatted("a") + "," + field.formatted("b"))));
+    }
+
+    @Test
+    void shouldLimitTheNumberOfTypes() {
+        String union = IntStream.rangeClosed(0, 5_000)
+                .mapToObj(i -> "{\"type\":\"fixed\",\"size\":1,\"name\":\"F" + i + "\"}")
+                .toList()
+                .toString();
+
+        assertThrows(InvalidSchemaException.class, () -> parse(union));
     }
 
     @Test
