@@ -7,6 +7,7 @@
 # Variables, as in Apache Kafka: JAVA_HOME, CLASSPATH, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_OPTS,
 # KAFKA_LOG4J_OPTS, KAFKA_GC_LOG_OPTS, KAFKA_JMX_OPTS, JMX_PORT, KAFKA_DEBUG, JAVA_DEBUG_PORT, JAVA_DEBUG_OPTS,
 # DEBUG_SUSPEND_FLAG, LOG_DIR.
+# With BARNABAS_PRINT_COMMAND=1 it prints the command instead, one word per line, and leaves LOG_DIR alone.
 # The script avoids sub-processes, because they add to the start-up time of every tool.
 
 if [ $# -lt 1 ]; then
@@ -252,15 +253,6 @@ if $log_gc && [ -z "${KAFKA_GC_LOG_OPTS-}" ]; then
 fi
 # A tool would rotate the log of the server from which it inherits this variable.
 if [[ $role = tool || $role = sql ]] && ! $log_gc; then KAFKA_GC_LOG_OPTS=; fi
-if [ $role != tool ] || $daemon || $log_gc; then [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null; fi
-
-# The JVM would blame its -Xlog option, and with -daemon nobody would see the failure.
-cannot_write() {
-  echo "Cannot write $1. Set LOG_DIR to a folder that this user may write, or change the owner." >&2
-  exit 1
-}
-[[ ${#gc_opts[@]} = 0 || -w $gc_log || (-d $LOG_DIR && -w $LOG_DIR) ]] || cannot_write "$gc_log"
-! $daemon || { true >> "$LOG_DIR/$name.out"; } 2> /dev/null || cannot_write "$LOG_DIR/$name.out"
 
 jmx_opts=${KAFKA_JMX_OPTS-}
 if [ $role = tool ]; then
@@ -290,18 +282,35 @@ fi
 
 if [ -n "${KAFKA_DEBUG-}" ]; then
   : "${JAVA_DEBUG_OPTS:=-agentlib:jdwp=transport=dt_socket,server=y,suspend=${DEBUG_SUSPEND_FLAG:-n},address=${JAVA_DEBUG_PORT:-5005}}"
-  echo "Enabling Java debug options: $JAVA_DEBUG_OPTS"
+  [ -n "${BARNABAS_PRINT_COMMAND-}" ] || echo "Enabling Java debug options: $JAVA_DEBUG_OPTS"
   KAFKA_OPTS="$JAVA_DEBUG_OPTS ${KAFKA_OPTS-}"
 fi
 
 # glibc keeps a malloc arena per thread, each with tens of MB of unused address space. Two arenas are enough here.
 export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
 
+arguments=$#
 # Unquoted on purpose: each of these holds several options.
 # shellcheck disable=SC2086
 set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
   "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} -cp "$class_path" \
   "${jvm_args[@]}" "$class" "$@"
+
+if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then
+  # shellcheck disable=SC2086
+  printf '%s\n' "$java" ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} "${@:1:$#-1-arguments}" ${_JAVA_OPTIONS-} "${@:$#-arguments}"
+  exit
+fi
+
+if [ $role != tool ] || $daemon || $log_gc; then [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null; fi
+
+# The JVM would blame its -Xlog option, and with -daemon nobody would see the failure.
+cannot_write() {
+  echo "Cannot write $1. Set LOG_DIR to a folder that this user may write, or change the owner." >&2
+  exit 1
+}
+[[ ${#gc_opts[@]} = 0 || -w $gc_log || (-d $LOG_DIR && -w $LOG_DIR) ]] || cannot_write "$gc_log"
+! $daemon || { true >> "$LOG_DIR/$name.out"; } 2> /dev/null || cannot_write "$LOG_DIR/$name.out"
 
 if $daemon; then
   nohup "$java" "$@" > "$LOG_DIR/$name.out" 2>&1 < /dev/null &

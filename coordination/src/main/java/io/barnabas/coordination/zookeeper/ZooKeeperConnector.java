@@ -55,9 +55,7 @@ public final class ZooKeeperConnector {
     private ZooKeeperMetadataStore connect() {
         LOG.info("[ZooKeeperClient Kafka server] Initializing a new session to {}.", config.connect());
         ClientSettings settings = ClientSettings.of(config);
-        if (config.setAcl() && !settings.identified()) {
-            throw new CoordinationException(ANONYMOUS);
-        }
+        throwIfAnonymous(config, settings);
         awaitServer(settings);
         ZooKeeperMetadataStore store = open(settings, USUAL_ADVICE);
         try {
@@ -72,6 +70,12 @@ public final class ZooKeeperConnector {
         }
         LOG.info("[ZooKeeperClient Kafka server] Connected.");
         return store;
+    }
+
+    static void throwIfAnonymous(ZooKeeperConfig config, ClientSettings settings) {
+        if (config.setAcl() && !settings.identified()) {
+            throw new CoordinationException(ANONYMOUS);
+        }
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.function.IntSupplier;
  * Determines the broker id and the cluster id from the configuration, ZooKeeper and the log directories. They must
  * agree, so that data of another cluster or broker is never served by mistake.
  */
-final class BrokerIdentity {
+public final class BrokerIdentity {
     private static final int GENERATED = -1;
 
     private final Map<Path, Optional<MetaProperties>> remembered = new HashMap<>();
@@ -28,7 +28,7 @@ final class BrokerIdentity {
      *
      * @throws StartupException if one belongs to a KRaft cluster, or none can be read
      */
-    static BrokerIdentity remembered(List<Path> logDirs) {
+    public static BrokerIdentity remembered(List<Path> logDirs) {
         BrokerIdentity identity = new BrokerIdentity();
         for (Path dir : logDirs) {
             try {
@@ -44,7 +44,7 @@ final class BrokerIdentity {
     }
 
     /** @throws StartupException when a directory belongs to another cluster */
-    void throwIfOtherCluster(String clusterId) {
+    public void throwIfOtherCluster(String clusterId) {
         remembered.forEach(
                 (dir, meta) -> meta.flatMap(MetaProperties::clusterId).ifPresent(found -> {
                     if (!found.equals(clusterId)) {
@@ -65,7 +65,7 @@ final class BrokerIdentity {
      * @param generate draws a new id from ZooKeeper; called only when nothing else names one
      * @throws StartupException when a directory remembers another id
      */
-    int brokerId(int configured, IntSupplier generate) {
+    public int brokerId(int configured, IntSupplier generate) {
         int id = configured;
         for (Map.Entry<Path, Optional<MetaProperties>> entry : remembered.entrySet()) {
             int found = entry.getValue()

@@ -9,6 +9,7 @@ import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +18,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code kafka-doctor.sh}: explains why a client cannot use its cluster. The exit status is 0 if there is no problem.
+ * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs the {@link Preflight}. The
+ * exit status is 0 if there is no problem.
  */
 @Command(
         name = "kafka-doctor.sh",
-        description = "Checks step by step whether a client can use a cluster, and says what to fix. Exits with 1"
-                + " if a step fails.",
+        description = "Checks step by step whether a client can use a cluster, and says what to fix. With --preflight,"
+                + " checks whether Barnabas can replace a broker. Exits with 1 if a step fails.",
         footer = {
             "# Check the way to the cluster, and show how many broker failures the topics tolerate",
             "kafka-doctor.sh --bootstrap-server localhost:9092",
@@ -73,6 +75,20 @@ public final class DoctorCommand extends Tool {
             description = "Check these ZooKeeper servers too, separated by commas.")
     String zooKeeper;
 
+    @Heading("Before a broker is replaced")
+    @Option(
+            names = "--preflight",
+            paramLabel = "FILE",
+            description = "Check whether Barnabas can take over from the broker with this server.properties. Run it on"
+                    + " that broker's machine, as its user and with its environment. Nothing is changed.")
+    String preflight;
+
+    @Option(
+            names = "--override",
+            paramLabel = "KEY=VALUE",
+            description = "A setting on that broker's command line. Repeatable.")
+    List<String> overrides = new ArrayList<>();
+
     @Option(
             names = "--version",
             versionHelp = true,
@@ -89,11 +105,20 @@ public final class DoctorCommand extends Tool {
 
     @Override
     public Integer call() throws IOException {
-        if (bootstrapServer == null && brokerList == null) {
+        if (bootstrapServer == null && brokerList == null && preflight == null) {
             throw UsageException.missing("bootstrap-server");
         }
         if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
             throw new UsageException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
+        }
+        if (preflight != null) {
+            if (bootstrapServer != null || commandConfig != null || topic != null || zooKeeper != null || roundTrip) {
+                throw new UsageException("--preflight goes only with --override and --timeout-ms");
+            }
+            return conclude(new Preflight(timeoutMs).run(Path.of(preflight), overrides, System.getenv()));
+        }
+        if (!overrides.isEmpty()) {
+            throw new UsageException("--override needs --preflight");
         }
         if (bootstrapServer == null) {
             err.println("Note: --broker-list is the old name of --bootstrap-server.");
@@ -165,7 +190,7 @@ public final class DoctorCommand extends Tool {
             Finding finding = failed == 0 || step.standsAlone()
                     ? step.examine(examination)
                     : Finding.skipped("not looked at: an earlier step failed");
-            show(i + 1, step.name(), finding);
+            show((i + 1) + " " + padded(step.name(), NAME_WIDTH), finding);
             failed += finding.failed() ? 1 : 0;
             warned += finding.verdict() == Finding.Verdict.WARN ? 1 : 0;
         }
@@ -174,11 +199,25 @@ public final class DoctorCommand extends Tool {
         return failed == 0 ? SUCCESS : FAILURE;
     }
 
-    private void show(int number, String name, Finding finding) {
-        out.println(number + " " + padded(name, NAME_WIDTH) + padded(finding.verdict().shown, VERDICT_WIDTH)
-                + finding.text());
+    /** Prints the obstacles last, where the operator looks first. */
+    private int conclude(List<Preflight.Result> results) {
+        List<Preflight.Result> obstacles =
+                results.stream().filter(each -> each.finding().failed()).toList();
+        results.stream().filter(each -> !each.finding().failed()).forEach(this::show);
+        out.println();
+        out.println(obstacles.isEmpty() ? "ready" : "not ready:");
+        obstacles.forEach(this::show);
+        return obstacles.isEmpty() ? SUCCESS : FAILURE;
+    }
+
+    private void show(Preflight.Result result) {
+        show(padded(result.area(), NAME_WIDTH), result.finding());
+    }
+
+    private void show(String label, Finding finding) {
+        out.println(label + padded(finding.verdict().shown, VERDICT_WIDTH) + finding.text());
         for (String line : finding.advice()) {
-            out.println(" ".repeat(2 + NAME_WIDTH + VERDICT_WIDTH) + line);
+            out.println(" ".repeat(label.length() + VERDICT_WIDTH) + line);
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Keeps topics with tiered storage (KIP-405) off this broker. It would take its first local segment for the start of the log
@@ -33,7 +34,8 @@ public final class TieredTopics {
      *
      * @throws IOException if one has a partition of a tiered topic
      */
-    public static void throwIfStoredIn(List<Path> logDirs, TopicOverrides overrides) throws IOException {
+    public static void throwIfStoredIn(List<Path> logDirs, Function<String, Map<String, String>> overrides)
+            throws IOException {
         for (Path dir : logDirs) {
             String[] names = dir.toFile().list();
             for (String name : names == null ? new String[0] : names) {

@@ -25,8 +25,9 @@ public final class FileDescriptors {
     /** Of this process. All of its brokers share the limit. It is only known on Linux: elsewhere nothing is refused. */
     public static final FileDescriptors PROCESS = new FileDescriptors(FileDescriptors::readUsage);
 
+    public static final String ADVICE = "Raise the limit of open files to 100000 or more (ulimit -n, LimitNOFILE)";
+
     private static final Logger LOG = LoggerFactory.getLogger(FileDescriptors.class);
-    private static final String ADVICE = "Raise the limit of open files to 100000 or more (ulimit -n, LimitNOFILE)";
     private static final long LOW_LIMIT = 10_000;
     private static final long MIN_RESERVE = 32;
 
@@ -89,6 +90,16 @@ public final class FileDescriptors {
         return free() >= reserve() * (Use.LOG.reserves + 0.25);
     }
 
+    /** Whether this many more descriptors can be open before logs are refused. */
+    public boolean hasRoomFor(long files) {
+        return free() - files >= reserve() * Use.LOG.reserves;
+    }
+
+    /** Whether the limit at the last {@link #count} was too low for a broker in production. */
+    public boolean isLimitLow() {
+        return limit < LOW_LIMIT;
+    }
+
     /** Asks the operating system for the limit and the open descriptors. Not for event loops: it may list a directory. */
     public synchronized void count() {
         long before = open.get();
@@ -108,7 +119,7 @@ public final class FileDescriptors {
     /** Counts for the first time, and warns if the limit is low for a broker. */
     public void checkLimit() {
         count();
-        if (limit < LOW_LIMIT) {
+        if (isLimitLow()) {
             LOG.warn(
                     "This process may have only {} file descriptors. Each connection and each log segment needs one. {}",
                     limit,

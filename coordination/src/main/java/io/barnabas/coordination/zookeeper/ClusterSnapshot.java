@@ -1,0 +1,112 @@
+package io.barnabas.coordination.zookeeper;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.cluster.StoreConfigStore;
+import io.barnabas.coordination.store.ClusterView;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStoreException;
+import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.coordination.znode.MigrationZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.ReplicaAssignment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The state of a cluster, read with a broker's connection settings and without writing a znode. It is not atomic.
+ *
+ * @param controller the controller's id, if there is one
+ * @param migrating whether a KRaft controller has taken over the metadata (KIP-866)
+ * @param partitions in order, without those of topics that are being deleted
+ * @param configs the stored settings of topics and brokers
+ */
+public record ClusterSnapshot(
+        String clusterId,
+        List<BrokerRegistration> brokers,
+        Optional<Integer> controller,
+        boolean migrating,
+        List<Partition> partitions,
+        Map<ConfigEntity, Map<String, String>> configs) {
+
+    /** @param isr the in-sync replicas; none if the controller has not started the partition yet */
+    public record Partition(TopicPartition name, ReplicaAssignment assignment, List<Integer> isr) {}
+
+    /** @throws CoordinationException if ZooKeeper cannot be read or has no cluster; the message says what to check */
+    public static ClusterSnapshot read(ZooKeeperConfig config) {
+        ZooKeeperConnector.throwIfAnonymous(config, ClientSettings.of(config));
+        try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {
+            byte[] id = data(store, ClusterIdZNode.PATH)
+                    .orElseThrow(() -> new CoordinationException("ZooKeeper at " + config.connect()
+                            + " has no Kafka cluster. Check the servers and the path in zookeeper.connect."));
+            ClusterView view = store.await(ClusterView.read(store));
+            List<Partition> partitions = new ArrayList<>();
+            for (String topic : new TreeSet<>(view.topics())) {
+                if (!view.deleting().contains(topic)) {
+                    data(store, TopicZNode.path(topic)).ifPresent(data -> readTopic(store, topic, data, partitions));
+                }
+            }
+            ConfigStore configStore = new StoreConfigStore(store, Time.SYSTEM);
+            Map<ConfigEntity, Map<String, String>> configs = new HashMap<>();
+            configs.putAll(store.await(configStore.readAll(ConfigEntity.TOPICS)));
+            configs.putAll(store.await(configStore.readAll("brokers")));
+            return new ClusterSnapshot(
+                    ClusterIdZNode.decode(id),
+                    view.liveBrokers(),
+                    data(store, ControllerZNode.PATH).map(ControllerZNode::decode),
+                    data(store, MigrationZNode.PATH)
+                                    .map(MigrationZNode::kraftControllerId)
+                                    .orElse(-1)
+                            >= 0,
+                    partitions,
+                    configs);
+        } catch (MetadataStoreException | IllegalArgumentException e) {
+            throw new CoordinationException(
+                    "ZooKeeper at " + config.connect() + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads one topic at a time, so that the ensemble stays responsive for the brokers. */
+    private static void readTopic(ZooKeeperMetadataStore store, String topic, byte[] data, List<Partition> into) {
+        List<CompletableFuture<Partition>> reads = new ArrayList<>();
+        new TreeMap<>(TopicZNode.decode(topic, data).partitions()).forEach((index, assignment) -> {
+            TopicPartition name = new TopicPartition(topic, index);
+            CompletableFuture<List<Integer>> isr = store.get(TopicPartitionZNode.statePath(name))
+                    .thenApply(node -> TopicPartitionZNode.decode(name, node.data(), 0)
+                            .leaderAndIsr()
+                            .isr());
+            reads.add(Futures.orElse(isr, Code.NO_NODE, List.of())
+                    .thenApply(ids -> new Partition(name, assignment, ids)));
+        });
+        reads.forEach(read -> into.add(store.await(read)));
+    }
+
+    private static Optional<byte[]> data(ZooKeeperMetadataStore store, String path) {
+        return Optional.ofNullable(store.await(Futures.orElse(store.get(path), Code.NO_NODE, null)))
+                .map(Node::data);
+    }
+
+    /** Whether this broker is registered. */
+    public boolean isLive(int brokerId) {
+        return brokers.stream().anyMatch(broker -> broker.id() == brokerId);
+    }
+
+    /** The stored settings of a topic or broker; empty if it has none. */
+    public Map<String, String> config(ConfigEntity entity) {
+        return configs.getOrDefault(entity, Map.of());
+    }
+}

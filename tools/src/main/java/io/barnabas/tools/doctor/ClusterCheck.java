@@ -1,0 +1,95 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.coordination.zookeeper.ClusterSnapshot;
+import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
+import io.barnabas.metadata.ConfigEntity;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Checks whether a cluster can do without one broker now.
+ *
+ * @param defaultMinIsr min.insync.replicas of topics without their own
+ */
+record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
+    private static final int NAMES_SHOWN = 5;
+
+    void run(List<Finding> findings) {
+        if (cluster.migrating()) {
+            findings.add(Finding.fail(
+                    "A migration to KRaft has started (/migration)", "Keep Apache Kafka, or revert the migration."));
+        }
+        if (cluster.controller().isEmpty() && !cluster.brokers().isEmpty()) {
+            findings.add(Finding.fail(
+                    "The cluster has no controller", "Look for the cause in controller.log of the brokers."));
+        }
+        partitions(each -> each.assignment().isBeingReassigned())
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "Being reassigned: " + names,
+                        "Wait until kafka-reassign-partitions.sh --list shows nothing.")));
+        partitions(this::isUnderReplicated)
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "Under-replicated: " + names, "Start all other brokers, and wait until they have caught up.")));
+        if (!cluster.isLive(brokerId)) {
+            findings.add(Finding.warn("Broker " + brokerId + " is not running"));
+        } else if (cluster.brokers().size() == 1) {
+            findings.add(
+                    Finding.warn("Broker " + brokerId + " is the only one: the cluster is down while it is replaced"));
+        } else {
+            stopping(findings);
+        }
+    }
+
+    private void stopping(List<Finding> findings) {
+        String without = " while broker " + brokerId + " is stopped: ";
+        partitions(each -> inSync(each).equals(List.of(brokerId)))
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "Offline" + without + names,
+                        "They need another in-sync replica. kafka-reassign-partitions.sh adds replicas.")));
+        partitions(this::losesWrites)
+                .ifPresent(
+                        names -> findings.add(
+                                Finding.fail(
+                                        "No writes with acks=all" + without + names,
+                                        "They need more in-sync replicas than min.insync.replicas. Add replicas, or lower the setting.")));
+        if (cluster.controller().equals(Optional.of(brokerId))) {
+            findings.add(Finding.warn(
+                    "Broker " + brokerId + " is the controller",
+                    "If you replace it last, the controller moves only once."));
+        }
+    }
+
+    /** A broker that is stopped already cannot be in sync. That is no reason to keep it stopped. */
+    private boolean isUnderReplicated(Partition partition) {
+        List<Integer> inSync = inSync(partition);
+        return partition.assignment().originReplicas().stream()
+                .anyMatch(id -> !inSync.contains(id) && (id != brokerId || cluster.isLive(id)));
+    }
+
+    private boolean losesWrites(Partition partition) {
+        String own =
+                cluster.config(ConfigEntity.topic(partition.name().topic())).get("min.insync.replicas");
+        int minIsr = own == null ? defaultMinIsr : Integer.parseInt(own.trim());
+        List<Integer> inSync = inSync(partition);
+        return inSync.contains(brokerId) && inSync.size() > 1 && inSync.size() <= minIsr;
+    }
+
+    /** The last in-sync replica stays in the list when its broker dies. */
+    private List<Integer> inSync(Partition partition) {
+        return partition.isr().stream().filter(cluster::isLive).toList();
+    }
+
+    /** The first names of the matching partitions; empty if there are none. */
+    private Optional<String> partitions(Predicate<Partition> matches) {
+        List<String> names = cluster.partitions().stream()
+                .filter(matches)
+                .map(each -> each.name().toString())
+                .toList();
+        int more = names.size() - NAMES_SHOWN;
+        return names.stream()
+                .limit(NAMES_SHOWN)
+                .reduce((left, right) -> left + ", " + right)
+                .map(shown -> more > 0 ? shown + " and " + more + " more" : shown);
+    }
+}

@@ -1,0 +1,117 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.common.Time;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.space.DiskSpace;
+import io.barnabas.storage.space.FileDescriptors;
+import io.barnabas.storage.space.Volume;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Checks the log directories of a broker that may be using them. It opens no segment and no lock file. */
+final class LogDirCheck {
+    private final KafkaConfig config;
+    private long partitions;
+    private long segments;
+
+    LogDirCheck(KafkaConfig config) {
+        this.config = config;
+    }
+
+    void directories(List<Finding> findings) throws IOException {
+        for (Path dir : config.logDirs()) {
+            if (!Files.isDirectory(dir)) {
+                findings.add(Finding.fail(
+                        dir + " is not a directory that this user can see",
+                        "Mount or create it, or correct log.dirs."));
+                continue;
+            }
+            owner(dir, findings);
+            File denied = firstDenied(dir.toFile());
+            if (denied != null) {
+                findings.add(Finding.fail(
+                        denied + " cannot be read and written",
+                        "Give the broker's user all files in " + dir + " (chown -R)."));
+                continue;
+            }
+            try {
+                new BrokerMetadataCheckpoint(dir).read();
+            } catch (IOException e) {
+                findings.add(Finding.fail(dir + " would be offline: " + e.getMessage()));
+            }
+            long reserve = config.getLong(BarnabasConfigs.LOG_DIR_RESERVED_BYTES);
+            DiskSpace space = new DiskSpace(dir.toString(), Volume.of(dir), reserve, Time.SYSTEM);
+            space.look();
+            if (space.isFull()) {
+                findings.add(Finding.fail(
+                        dir + " has only " + space.lastRoom().usableBytes()
+                                + " free bytes, so producers would be refused",
+                        "Free more than " + BarnabasConfigs.LOG_DIR_RESERVED_BYTES + ", or enlarge the volume."));
+            }
+        }
+    }
+
+    /** Root passes every check of permissions. As a broker, it would leave files that the owner cannot write. */
+    private static void owner(Path dir, List<Finding> findings) throws IOException {
+        String user = System.getProperty("user.name");
+        String owner = Files.getOwner(dir).getName();
+        if (!owner.equals(user)) {
+            String text = dir + " belongs to " + owner + ", but this is " + user;
+            String fix = "Run this check and Barnabas as the user of the present broker.";
+            findings.add(user.equals("root") ? Finding.fail(text, fix) : Finding.warn(text, fix));
+        }
+    }
+
+    /** Counts partitions and segments on the way. Other folders, such as lost+found, are not the broker's. */
+    private File firstDenied(File dir) {
+        if (isDenied(dir)) {
+            return dir;
+        }
+        for (File child : children(dir)) {
+            boolean partition = child.isDirectory()
+                    && LogFileNames.partition(child.getName()).isPresent();
+            if ((partition || child.isFile()) && isDenied(child)) {
+                return child;
+            }
+            if (partition) {
+                partitions++;
+                for (File file : children(child)) {
+                    if (isDenied(file)) {
+                        return file;
+                    }
+                    segments += file.getName().endsWith(LogFileNames.LOG) ? 1 : 0;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** The running broker may delete a file at any time. */
+    private static boolean isDenied(File file) {
+        return !(file.canRead() && file.canWrite()) && file.exists();
+    }
+
+    private static File[] children(File dir) {
+        File[] children = dir.listFiles();
+        return children == null ? new File[0] : children;
+    }
+
+    /** Call it after {@link #directories}. */
+    void limits(List<Finding> findings) {
+        FileDescriptors descriptors = FileDescriptors.PROCESS;
+        descriptors.count();
+        String text = "Only " + descriptors.free() + " more files may be open, for " + partitions + " partitions with "
+                + segments + " segments and for all connections";
+        if (!descriptors.hasRoomFor(partitions)) {
+            findings.add(Finding.fail(text, FileDescriptors.ADVICE + "."));
+        } else if (!descriptors.hasRoomFor(segments) || descriptors.isLimitLow()) {
+            findings.add(Finding.warn(text, FileDescriptors.ADVICE + "."));
+        }
+    }
+}
