@@ -21,6 +21,8 @@ jars=("$libs"/*.jar)
 for jar in "${jars[@]}"; do class_path+=${class_path:+:}$jar; done
 # These may name another collector, or an agent.
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+classes=$libs/cds/$role.classlist
+[ -r "$classes" ] || classes=${archive%/*}/$role.classlist
 nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable \
-  -XX:SharedClassListFile="$libs/cds/$role.classlist" -XX:SharedArchiveFile="$archive.$$" -cp "$class_path" \
+  -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile="$archive.$$" -cp "$class_path" \
   && mv -f "$archive.$$" "$archive"

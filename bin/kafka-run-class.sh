@@ -105,11 +105,36 @@ if [ "${java_major:-0}" -lt 17 ] 2>/dev/null; then
   exit 1
 fi
 
+# Sets cds_dir to the folder for new class-data archives: in the installation, or else in the user's cache. The JVM runs the code in
+# an archive, so the cache must belong to this user. An upgrade may keep the paths and times of the jars, but has another commit.
+find_cds_dir() {
+  cds_dir=$libs/cds
+  [[ ! -w $cds_dir && (-e $cds_dir || ! -w $libs) ]] || return 0
+  local cache=${XDG_CACHE_HOME:-${HOME-}/.cache} commit=
+  [ ! -r "$libs/commit-id" ] || read -r commit < "$libs/commit-id"
+  cds_dir=$cache/barnabas$libs/cds$commit
+  [[ -O $cache || (! -e $cache && -O ${cache%/*}) ]] && [[ -O $cache/barnabas || ! -e $cache/barnabas ]]
+}
+
+can_write_cds_dir() {
+  [ -d "$cds_dir" ] || (umask 077; mkdir -p "$cds_dir" 2> /dev/null)
+  [ -w "$cds_dir" ]
+}
+
+# make_archive ROLE [SQL_JARS]: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
+make_archive() {
+  exec "$bin_dir/cds-archive.sh" "$1" "$java" "$cds_dir/$1-$java_version$java_build.jsa" "$libs" "${2-}"
+}
+
 if $cds_only; then
+  if ! find_cds_dir || ! can_write_cds_dir; then
+    echo "Cannot write $libs/cds or $cds_dir. Set XDG_CACHE_HOME to a folder of this user." >&2
+    exit 1
+  fi
   export BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0
   makers=()
   for role in zookeeper broker registry tool; do
-    "$bin_dir/cds-archive.sh" $role "$java" "$libs/cds/$role-$java_version$java_build.jsa" "$libs" &
+    make_archive $role &
     makers+=($!)
   done
   for maker in "${makers[@]}"; do wait "$maker" || exit 1; done
@@ -211,38 +236,47 @@ fi
 
 # The class path always has the same order, because the JVM compares it with the archive's. The user's CLASSPATH comes last.
 class_path=
-archive=$libs/cds/$role-$java_version$java_build.jsa
-fresh=true
 jars=("$libs"/*.jar)
 # The registry needs the libraries for schemas. So do the console tools with Confluent's formatter or reader.
 case "$role $*" in registry\ * | *io.confluent.kafka.formatter.*) jars+=("$libs"/schemas/*.jar) ;; esac
 # The jars that present topics as tables.
 [ $role != sql ] || jars+=("$sql_jars"/*.jar)
-for jar in "${jars[@]}"; do
-  class_path+=${class_path:+:}$jar
-  [ "$jar" -nt "$archive" ] && fresh=false
-done
+for jar in "${jars[@]}"; do class_path+=${class_path:+:}$jar; done
 class_path+=${CLASSPATH:+:$CLASSPATH}
+
+# find_archive FOLDER: sets archive, and fails if that is missing or older than a jar.
+find_archive() {
+  archive=$1/$role-$java_version$java_build.jsa
+  [ -r "$archive" ] || return 1
+  for jar in "${jars[@]}"; do [ ! "$jar" -nt "$archive" ] || return 1; done
+}
 
 # cds-archive.sh makes the class-data archive of this role once per JDK, and every start maps it. If the archive does not fit, the
 # JVM continues without it. -Xlog keeps that warning and all others of the JVM off stdout. Relocation is off: it makes addresses
 # harder to guess, but copies and patches the archive at each start (50 ms and 20 MB).
 cds_opts=()
+needs_archive=false
 own_archive=' -(Xshare:|XX:(SharedArchiveFile|ArchiveClassesAtExit|AOT))'
 if [[ $options =~ $own_archive ]]; then
   : # The operator's options decide on class-data sharing.
-elif [ -r "$archive" ] && $fresh; then
+elif find_archive "$libs/cds" || { find_cds_dir && find_archive "$cds_dir" && [ -O "$archive" ]; }; then
   cds_opts=("-XX:SharedArchiveFile=$archive" -Xshare:auto -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
   # -Xlog:disable would also end the logs that earlier options have asked for.
-  case $options in *\ -Xlog* | *\ -verbose*) ;; *) cds_opts+=(-Xlog:disable -Xlog:all=error:stderr) ;; esac
-elif [ -r "$libs/cds/$role.classlist" ] && [ -w "$libs/cds" ] && [ -z "${BARNABAS_NO_CDS-}" ]; then
-  # First run with this JDK, or with these jars: make the archive in the background for the next one.
-  ("$bin_dir/cds-archive.sh" "$role" "$java" "$archive" "$libs" "$sql_jars" </dev/null >/dev/null 2>&1 &)
-elif [[ $role = connect || $role = sql ]] && [ -z "${BARNABAS_NO_CDS-}" ] && mkdir -p "$libs/cds" 2>/dev/null && [ -w "$libs/cds" ]; then
+  # Java 25 logs it as an error of "cds" if JMX or an agent adds a module. It uses the archive all the same.
+  case $options in
+    *\ -Xlog* | *\ -verbose*) cds_opts+=('-Xlog:cds*=off') ;;
+    *) cds_opts+=(-Xlog:disable '-Xlog:all=error,cds*=off:stderr') ;;
+  esac
+elif [ -n "${BARNABAS_NO_CDS-}" ] || ! find_cds_dir || ! can_write_cds_dir; then
+  : # Every start is slower, but works.
+elif [[ -r $libs/cds/$role.classlist || -r $cds_dir/$role.classlist ]]; then
+  # First run with this JDK, or with these jars: make the archive for the next one.
+  needs_archive=true
+elif [[ $role = connect || $role = sql ]]; then
   # The build lists the classes of the other roles. Connect and Flink are installed later, so their first run does it.
-  classes=$libs/cds/$role.classlist
+  classes=$cds_dir/$role.classlist
   # A first run may end before it has used Flink. Then the command deletes its list.
-  [ $role != sql ] || classes=$libs/cds/sql.$$
+  [ $role != sql ] || classes=$cds_dir/sql.$$
   cds_opts=("-XX:DumpLoadedClassList=$classes" "-Dkafka.$role.classes=$classes")
 fi
 
@@ -314,6 +348,9 @@ cannot_write() {
 
 if $daemon; then
   nohup "$java" "$@" > "$LOG_DIR/$name.out" 2>&1 < /dev/null &
+  # Not in the background, so that the server is the only process that is left.
+  ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role "$sql_jars") < /dev/null > /dev/null 2>&1 || :
 else
+  ! $needs_archive || (make_archive $role "$sql_jars" < /dev/null > /dev/null 2>&1 &)
   exec "$java" "$@"
 fi
