@@ -23,6 +23,8 @@ for jar in "${jars[@]}"; do class_path+=${class_path:+:}$jar; done
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 classes=$libs/cds/$role.classlist
 [ -r "$classes" ] || classes=${archive%/*}/$role.classlist
-nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable \
+# BARNABAS_CDS_OPTS holds the options that must be the same as at run time.
+# shellcheck disable=SC2086
+nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable ${BARNABAS_CDS_OPTS-} \
   -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile="$archive.$$" -cp "$class_path" \
   && mv -f "$archive.$$" "$archive"

@@ -105,6 +105,10 @@ if [ "${java_major:-0}" -lt 17 ] 2>/dev/null; then
   exit 1
 fi
 
+# Netty and the codecs use native code and sun.misc.Unsafe. From Java 24 on, both cause warnings unless they are allowed.
+access_opts=
+[[ $java_major -lt 24 ]] || access_opts="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+
 # Sets cds_dir to the folder for new class-data archives: in the installation, or else in the user's cache. The JVM runs the code in
 # an archive, so the cache must belong to this user. An upgrade may keep the paths and times of the jars, but has another commit.
 find_cds_dir() {
@@ -123,7 +127,7 @@ can_write_cds_dir() {
 
 # make_archive ROLE [SQL_JARS]: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
 make_archive() {
-  exec "$bin_dir/cds-archive.sh" "$1" "$java" "$cds_dir/$1-$java_version$java_build.jsa" "$libs" "${2-}"
+  BARNABAS_CDS_OPTS=$access_opts exec "$bin_dir/cds-archive.sh" "$1" "$java" "$cds_dir/$1-$java_version$java_build.jsa" "$libs" "${2-}"
 }
 
 if $cds_only; then
@@ -326,7 +330,7 @@ export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
 arguments=$#
 # Unquoted on purpose: each of these holds several options.
 # shellcheck disable=SC2086
-set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
+set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
   "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} -cp "$class_path" \
   "${jvm_args[@]}" "$class" "$@"
 

@@ -57,4 +57,7 @@ if defined JMX_PORT set "KAFKA_JMX_OPTS=%KAFKA_JMX_OPTS% %jmx%.port=%JMX_PORT% %
 set "class_path=%libs%\*"
 if defined CLASSPATH set "class_path=%class_path%;%CLASSPATH%"
 
-"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %KAFKA_JMX_OPTS% "-Dkafka.logs.dir=%LOG_DIR%" %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*
+rem Without these, Java 24 and newer warn of native code and of sun.misc.Unsafe. Older ones accept them too.
+set "access=--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow"
+
+"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %access% %KAFKA_JMX_OPTS% "-Dkafka.logs.dir=%LOG_DIR%" %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*
