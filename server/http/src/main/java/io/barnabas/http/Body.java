@@ -12,4 +12,16 @@ public interface Body {
      * @return whether there are more parts
      */
     boolean writePart(OutputStream out) throws IOException;
+
+    /**
+     * Whether the next part can be written without waiting. Called on the server's event loop.
+     *
+     * @param onReady if it cannot, the body runs this as soon as it can, on any thread
+     */
+    default boolean isReady(Runnable onReady) {
+        return true;
+    }
+
+    /** Called once when no more parts are needed, also if the client has left early. */
+    default void close() {}
 }

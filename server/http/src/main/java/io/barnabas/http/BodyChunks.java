@@ -17,12 +17,21 @@ final class BodyChunks implements ChunkedInput<ByteBuf> {
 
     private final Body body;
     private final boolean compress;
+    private final Runnable onPart;
+    private final Runnable onReady;
     private final Forwarding target = new Forwarding();
     private OutputStream out = target;
     private boolean ended;
+    private boolean closed;
     private long progress;
 
-    BodyChunks(Body body, boolean compress) {
+    /**
+     * @param onPart called before each part of the body
+     * @param onReady called when there is more to read after {@link #readChunk} has returned null
+     */
+    BodyChunks(Body body, boolean compress, Runnable onPart, Runnable onReady) {
+        this.onPart = onPart;
+        this.onReady = onReady;
         this.body = body;
         this.compress = compress;
     }
@@ -67,13 +76,17 @@ final class BodyChunks implements ChunkedInput<ByteBuf> {
 
     @Override
     public ByteBuf readChunk(ByteBufAllocator allocator) throws IOException {
+        if (!ended && !body.isReady(onReady)) {
+            return null;
+        }
         ByteBuf chunk = allocator.buffer(2 * MIN_CHUNK_BYTES);
         try (ByteBufOutputStream bytes = new ByteBufOutputStream(chunk)) {
             target.chunk = bytes;
             if (compress && out == target) {
                 out = new FastGzip(target);
             }
-            while (!ended && chunk.readableBytes() < MIN_CHUNK_BYTES) {
+            while (!ended && chunk.readableBytes() < MIN_CHUNK_BYTES && body.isReady(onReady)) {
+                onPart.run();
                 ended = !body.writePart(out);
             }
             if (ended) {
@@ -100,7 +113,12 @@ final class BodyChunks implements ChunkedInput<ByteBuf> {
     /** Frees the memory of the compression, also if the client has left early. */
     @Override
     public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
         ended = true;
+        body.close();
         if (out instanceof FastGzip gzip) {
             gzip.end();
         }

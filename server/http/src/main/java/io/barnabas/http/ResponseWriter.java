@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,13 +70,10 @@ final class ResponseWriter {
 
     private void send(Response response) {
         BodyChunks chunks = new BodyChunks(
-                out -> {
-                    connections.onUse(context.channel());
-                    return response.body().writePart(out);
-                },
-                compress);
+                response.body(), compress, () -> connections.onUse(context.channel()), () -> context.executor()
+                        .execute(context::flush));
         try {
-            ByteBuf first = chunks.readChunk(context.alloc());
+            ByteBuf first = Objects.requireNonNullElse(chunks.readChunk(context.alloc()), Unpooled.EMPTY_BUFFER);
             if (chunks.isEndOfInput() || headersOnly) {
                 sendAtOnce(response, first, chunks.isEndOfInput());
                 chunks.close();
@@ -119,6 +117,8 @@ final class ResponseWriter {
         context.write(message);
         context.write(new DefaultHttpContent(first));
         context.writeAndFlush(new HttpChunkedInput(rest)).addListener(sent -> {
+            // Netty does not close the input if the client has left before the response began.
+            rest.close();
             connections.endLongResponse();
             connections.onAnswered(context.channel());
             onResponded.accept(keepAlive && sent.isSuccess());

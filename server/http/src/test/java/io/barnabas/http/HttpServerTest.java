@@ -10,6 +10,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -74,6 +75,63 @@ class HttpServerTest {
         assertEquals("GET /one true\n", readBody(client));
         send(client, "GET /two HTTP/1.1\r\nHost: a\r\n\r\n");
         assertEquals("GET /two false\n", readBody(client));
+    }
+
+    @Test
+    void shouldContinueAResponseWhenItsBodyIsReady() throws Exception {
+        // Given
+        Socket client = connect();
+        send(client, "GET /late HTTP/1.0\r\n\r\n");
+        WaitingBody body = new WaitingBody();
+        lateReply.get(TIMEOUT_MS, TimeUnit.MILLISECONDS).accept(new Response(200, "text/plain", Map.of(), body));
+        // The server has asked in vain when the headers arrive.
+        assertEquals('H', client.getInputStream().read());
+
+        // When
+        body.ready.complete(null);
+
+        // Then
+        assertTrue(new String(client.getInputStream().readAllBytes(), ISO_8859_1).endsWith("\r\n\r\nready"));
+        body.closed.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Test
+    void shouldCloseTheBodyIfTheClientHasLeft() throws Exception {
+        Socket client = connect();
+        send(client, "GET /late HTTP/1.0\r\n\r\n");
+        Consumer<Response> reply = lateReply.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        client.shutdownOutput();
+        assertEquals(-1, client.getInputStream().read());
+        WaitingBody body = new WaitingBody();
+
+        reply.accept(new Response(200, "text/plain", Map.of(), body));
+
+        body.closed.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static final class WaitingBody implements Body {
+        final CompletableFuture<Void> ready = new CompletableFuture<>();
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+        @Override
+        public boolean isReady(Runnable onReady) {
+            boolean isReady = ready.isDone();
+            if (!isReady) {
+                ready.thenRun(onReady);
+            }
+            return isReady;
+        }
+
+        @Override
+        public boolean writePart(OutputStream out) throws IOException {
+            out.write((ready.isDone() ? "ready" : "too early").getBytes(ISO_8859_1));
+            return false;
+        }
+
+        @Override
+        public void close() {
+            closed.complete(null);
+        }
     }
 
     @Test
