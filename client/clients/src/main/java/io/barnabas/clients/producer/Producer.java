@@ -15,6 +15,7 @@ import io.barnabas.clients.producer.transaction.TransactionDriver;
 import io.barnabas.clients.producer.transaction.TransactionManager;
 import io.barnabas.clients.serialization.Serializer;
 import io.barnabas.clients.serialization.Serializers;
+import io.barnabas.common.Murmur2;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigException;

@@ -2,6 +2,7 @@ package io.barnabas.clients.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.Murmur2;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.apache.kafka.common.utils.Utils;

@@ -1,10 +1,10 @@
-package io.barnabas.clients.producer;
+package io.barnabas.common;
 
 /**
  * The hash that maps keys to partitions: murmur2, 32 bits, with the seed that all Kafka clients share. The same key
  * must go to the same partition whichever client writes it.
  */
-final class Murmur2 {
+public final class Murmur2 {
     private static final int SEED = 0x9747b28c;
     private static final int M = 0x5bd1e995;
     private static final int R = 24;
@@ -12,11 +12,12 @@ final class Murmur2 {
     private Murmur2() {}
 
     /** The partition of a key. */
-    static int partition(byte[] key, int partitions) {
+    public static int partition(byte[] key, int partitions) {
         return (hash(key) & Integer.MAX_VALUE) % partitions;
     }
 
-    static int hash(byte[] data) {
+    /** The hash, which can be negative. */
+    public static int hash(byte[] data) {
         int length = data.length;
         int hash = SEED ^ length;
         int at = 0;
