@@ -11,18 +11,33 @@
     <label>From time (UTC) <input name="time" type="datetime-local" step="1" value="${page.form().time()}"></label>
     <label>Key <input name="key" value="${page.form().key()}" placeholder="the exact key"></label>
     <label>Text <input name="text" type="search" value="${page.form().text()}" placeholder="anywhere in a message"></label>
-    <button>Show</button>
+    <div class="buttons">
+      <button>Show</button>
+      <button name="tail" value="0" class="plain">Live tail</button>
+      <button name="download" value="true" class="plain" title="JSON lines, from the offset or time on, or else from the oldest message">Download</button>
+    </div>
   </form>
   <h2>${page.title()}</h2>
-  @for(var problem : page.problems())
-    <p role="alert"><mark>${problem}</mark></p>
-  @endfor
-  @if(page.rows().isEmpty())
+  <div id="status">
+    @for(var problem : page.problems())
+      <p role="alert"><mark>${problem}</mark></p>
+    @endfor
+    @if(page.live() != null && page.live().next() == null)
+      <p><mark>The tail has stopped after ten minutes.</mark></p>
+    @elseif(page.live() != null)
+      <p hx-get="${page.live().next()}" hx-trigger="every 1s" hx-select="#rows > tr" hx-target="#rows" hx-swap="afterbegin"
+        hx-select-oob="#status">New messages appear at the top. "Show" stops the tail.</p>
+    @endif
+  </div>
+  @if(page.rows().isEmpty() && page.live() == null)
     <p>No messages found.</p>
   @else
     <table class="messages">
       <thead><tr><th>Partition / offset</th><th>Key</th><th>Value</th></tr></thead>
-      <tbody>
+      <tbody id="rows">
+      @if(page.live() != null && page.live().hasGap())
+        <tr><td colspan="3"><em>Messages were left out here. A tail shows up to 50 each second.</em></td></tr>
+      @endif
       @for(var row : page.rows())
         <tr>
           <td><a href="${row.address()}">${row.partition()} / ${row.offset()}</a> <small>${row.time()}</small></td>
@@ -60,4 +75,7 @@
       <a href="${page.next()}">${page.nextTitle()}</a>
     @endif
   </p>
+  @if(page.hasActions())
+    @template.send(page = page)
+  @endif
 `)

@@ -56,7 +56,8 @@ final class BatchSearch {
             batch.ensureValid();
             if (batch.isControlBatch()) {
                 // Compaction leaves empty batches.
-                boolean isShown = filter.isEmpty() && batch.count() > 0 && from <= batch.lastOffset();
+                boolean isShown =
+                        filter.isEmpty() && batch.count() > 0 && from <= batch.lastOffset() && batch.lastOffset() < to;
                 return !isShown || found.test(marker(partition, batch));
             }
             try (BatchReader reader = new BatchReader(inNewestFormat(batch), buffers, MAX_RECORD_BYTES)) {
@@ -97,14 +98,21 @@ final class BatchSearch {
         if (batch.isTransactional()) {
             note.add("In a transaction of producer " + batch.producerId());
         }
+        Field key = field(reader.key(), reader.keySize());
+        Field value = field(reader.value(), reader.valueSize());
+        boolean isWhole = !key.isCut()
+                && !value.isCut()
+                && headers.size() == reader.headerCount()
+                && headers.stream().allMatch(BatchSearch::isWhole);
         return new Message(
-                partition,
-                reader.offset(),
-                reader.timestamp(),
-                field(reader.key(), reader.keySize()),
-                field(reader.value(), reader.valueSize()),
-                headers,
-                note.toString());
+                partition, reader.offset(), reader.timestamp(), key, value, headers, note.toString(), isWhole);
+    }
+
+    /** Brokers accept names that are not UTF-8. Decoding has replaced their bytes. */
+    private static boolean isWhole(MessageHeader header) {
+        return !header.value().isCut()
+                && header.name().length() <= MAX_HEADER_NAME
+                && header.name().indexOf('\uFFFD') < 0;
     }
 
     private List<MessageHeader> firstHeaders(BatchReader reader) {
@@ -137,7 +145,7 @@ final class BatchSearch {
                         producer + " aborted its transaction. Consumers with read_committed skip its messages";
                     default -> "Control record of type " + type;
                 };
-        return new Message(partition, record.offset(), record.timestamp(), null, null, List.of(), note);
+        return new Message(partition, record.offset(), record.timestamp(), null, null, List.of(), note, false);
     }
 
     private static Message unreadable(int partition, RecordBatch batch, long from, RuntimeException why) {
@@ -148,6 +156,7 @@ final class BatchSearch {
                 null,
                 null,
                 List.of(),
-                "The messages from here to offset " + batch.lastOffset() + " cannot be shown: " + why.getMessage());
+                "The messages from here to offset " + batch.lastOffset() + " cannot be shown: " + why.getMessage(),
+                false);
     }
 }

@@ -9,12 +9,20 @@ final class Budget {
     private static final long MAX_MS = 4_000;
 
     private final Time time;
+    private final long maxBytes;
+    private final long maxMs;
     private final long startNs;
     private long bytes;
     private long records;
 
     Budget(Time time) {
+        this(time, MAX_BYTES, MAX_MS);
+    }
+
+    Budget(Time time, long maxBytes, long maxMs) {
         this.time = time;
+        this.maxBytes = maxBytes;
+        this.maxMs = maxMs;
         this.startNs = time.nanoseconds();
     }
 
@@ -27,7 +35,7 @@ final class Budget {
     }
 
     boolean isSpent() {
-        return bytes >= MAX_BYTES || time.nanoseconds() - startNs >= TimeUnit.MILLISECONDS.toNanos(MAX_MS);
+        return bytes >= maxBytes || time.nanoseconds() - startNs >= TimeUnit.MILLISECONDS.toNanos(maxMs);
     }
 
     long bytes() {

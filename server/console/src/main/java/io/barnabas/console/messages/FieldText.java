@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -34,7 +35,7 @@ public record FieldText(String line, String text, String note, boolean isMissing
         if (field.size() < 0) {
             return new FieldText("null", "", "", true);
         }
-        boolean isCut = field.bytes().length < field.size();
+        boolean isCut = field.isCut();
         Decoded decoded = isCut ? null : schemas.decode(schemaHeader, field.bytes());
         if (decoded != null) {
             return ofSchema(decoded, field);
@@ -43,6 +44,12 @@ public record FieldText(String line, String text, String note, boolean isMissing
         }
         String text = decode(field.bytes(), isCut);
         return text == null ? binary(field) : text(text, isCut, field);
+    }
+
+    /** The beginning of the bytes on one line, as text or in hex. */
+    public static String line(byte[] bytes) {
+        Field field = new Field(Arrays.copyOf(bytes, Math.min(bytes.length, 4 * LINE_LENGTH)), bytes.length);
+        return of(field, new byte[0], SchemaDecoder.NONE).line();
     }
 
     private static FieldText ofSchema(Decoded decoded, Field field) {
@@ -72,7 +79,7 @@ public record FieldText(String line, String text, String note, boolean isMissing
     }
 
     /** Returns null if it is not text. */
-    private static String decode(byte[] bytes, boolean isCut) {
+    static String decode(byte[] bytes, boolean isCut) {
         CharBuffer text = CharBuffer.allocate(bytes.length);
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         // The last character of a cut text may be incomplete.

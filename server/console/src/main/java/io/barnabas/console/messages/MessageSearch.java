@@ -67,6 +67,7 @@ public final class MessageSearch {
      *
      * @param messages the newest one is the first if the query says so, otherwise the last
      * @param next positions for the next part. It is empty if everything was searched
+     * @param ends of the partitions when the search began. Those whose leaders have not answered are missing
      * @param searchedRecords how many records were compared with the filter
      * @param searchedBytes their size before they were unpacked
      * @param problems why messages of a partition can be missing, one sentence each
@@ -74,16 +75,21 @@ public final class MessageSearch {
     public record Result(
             List<Message> messages,
             Map<Integer, Long> next,
+            Map<Integer, Long> ends,
             long searchedRecords,
             long searchedBytes,
             List<String> problems) {}
 
     /** Searches for some seconds at most. */
     public Result search(Query query) {
-        Budget budget = newBudget();
+        return search(query, newBudget());
+    }
+
+    Result search(Query query, Budget budget) {
         Selection selection = new Selection(query.maxMessages(), query.newestFirst());
         Map<Integer, String> problems = new TreeMap<>();
-        List<PartitionScan> scans = scans(query, budget, selection, problems);
+        Map<Integer, Long> ends = new TreeMap<>();
+        List<PartitionScan> scans = scans(query, budget, selection, ends, problems);
         List<PartitionScan> open = open(scans);
         while (!open.isEmpty() && !budget.isSpent() && !isComplete(selection, open)) {
             searchNext(query.topic(), open, budget, problems);
@@ -97,12 +103,26 @@ public final class MessageSearch {
         if (query.filter().isEmpty() && !open.isEmpty() && !isComplete(selection, open)) {
             sentences.add("The page was cut, because the messages take too long to read.");
         }
-        return new Result(selection.takeAll(), next, budget.records(), budget.bytes(), sentences);
+        return new Result(selection.takeAll(), next, ends, budget.records(), budget.bytes(), sentences);
+    }
+
+    /** Reads one message, as completely as possible. Returns null if it is not there, or its leader does not answer. */
+    public Message read(String topic, int partition, long offset) {
+        Query query = new Query(
+                topic, Map.of(partition, offset), false, new Filter("", ""), 1, Message.MAX_WHOLE_FIELD_BYTES);
+        return search(query).messages().stream()
+                .filter(message -> message.offset() == offset)
+                .findFirst()
+                .orElse(null);
     }
 
     /** A budget that begins now. */
     Budget newBudget() {
         return new Budget(time);
+    }
+
+    Budget newBudget(long maxBytes, long maxMs) {
+        return new Budget(time, maxBytes, maxMs);
     }
 
     private static List<PartitionScan> open(List<PartitionScan> scans) {
@@ -116,7 +136,12 @@ public final class MessageSearch {
         return selection.isFull() && open.stream().allMatch(scan -> scan.parts() > 0);
     }
 
-    private List<PartitionScan> scans(Query query, Budget budget, Selection selection, Map<Integer, String> problems) {
+    private List<PartitionScan> scans(
+            Query query,
+            Budget budget,
+            Selection selection,
+            Map<Integer, Long> knownEnds,
+            Map<Integer, String> problems) {
         List<TopicPartition> partitions = query.positions().keySet().stream()
                 .map(partition -> new TopicPartition(query.topic(), partition))
                 .toList();
@@ -132,6 +157,7 @@ public final class MessageSearch {
                 problems.put(tp.partition(), "Its leader does not answer.");
                 continue;
             }
+            knownEnds.put(tp.partition(), end);
             long position = Math.max(start, Math.min(end, query.positions().get(tp.partition())));
             scans.add(
                     query.newestFirst()
@@ -145,14 +171,18 @@ public final class MessageSearch {
     private void searchNext(String topic, List<PartitionScan> open, Budget budget, Map<Integer, String> problems) {
         Map<Integer, List<PartitionScan>> byLeader = new HashMap<>();
         // An answer has room for the first partitions only, so those that have waited longest are first.
-        open.stream().sorted(Comparator.comparingInt(PartitionScan::parts)).forEach(scan -> {
-            UpdateMetadataPartitionState state = metadata.get().partition(topic, scan.partition);
-            byLeader.computeIfAbsent(state == null ? -1 : state.leader(), id -> new ArrayList<>())
-                    .add(scan);
-        });
+        open.stream().sorted(Comparator.comparingInt(PartitionScan::parts)).forEach(scan -> byLeader.computeIfAbsent(
+                        leader(topic, scan.partition), id -> new ArrayList<>())
+                .add(scan));
         Map<Integer, CompletableFuture<Map<Integer, Fetched>>> answers = new HashMap<>();
-        byLeader.forEach((leader, scans) ->
-                answers.put(leader, brokers.send(leader, request(topic, scans), MAX_VERSION, MessageSearch::copy)));
+        byLeader.forEach((leader, scans) -> answers.put(
+                leader,
+                fetch(
+                        leader,
+                        topic,
+                        scans.stream()
+                                .map(scan -> part(scan.partition, scan.fetchOffset(), scan.partBytes()))
+                                .toList())));
         answers.forEach((leader, answer) -> {
             Map<Integer, Fetched> parts = BrokerClient.await(answer);
             List<PartitionScan> scans = byLeader.get(leader);
@@ -176,20 +206,33 @@ public final class MessageSearch {
         });
     }
 
-    private record Fetched(Errors error, MemoryRecords records) {}
+    record Fetched(Errors error, MemoryRecords records) {}
 
-    private static FetchRequestData request(String topic, List<PartitionScan> scans) {
-        return new FetchRequestData()
+    /** Fetches a part of one partition. Returns null if its leader does not answer. */
+    Fetched fetch(String topic, int partition, long offset, int maxBytes) {
+        Map<Integer, Fetched> parts =
+                BrokerClient.await(fetch(leader(topic, partition), topic, List.of(part(partition, offset, maxBytes))));
+        return parts == null ? null : parts.get(partition);
+    }
+
+    private CompletableFuture<Map<Integer, Fetched>> fetch(int leader, String topic, List<FetchPartition> parts) {
+        FetchRequestData request = new FetchRequestData()
                 .setReplicaId(CONSUMER)
                 .setMaxBytes(MAX_FETCH_BYTES)
-                .setTopics(List.of(new FetchTopic()
-                        .setTopic(topic)
-                        .setPartitions(scans.stream()
-                                .map(scan -> new FetchPartition()
-                                        .setPartition(scan.partition)
-                                        .setFetchOffset(scan.fetchOffset())
-                                        .setPartitionMaxBytes(scan.partBytes()))
-                                .toList())));
+                .setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(parts)));
+        return brokers.send(leader, request, MAX_VERSION, MessageSearch::copy);
+    }
+
+    private static FetchPartition part(int partition, long offset, int maxBytes) {
+        return new FetchPartition()
+                .setPartition(partition)
+                .setFetchOffset(offset)
+                .setPartitionMaxBytes(maxBytes);
+    }
+
+    private int leader(String topic, int partition) {
+        UpdateMetadataPartitionState state = metadata.get().partition(topic, partition);
+        return state == null ? -1 : state.leader();
     }
 
     /** The records are copied, because they are searched on another thread than the one that has received them. */

@@ -24,11 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Messages of a topic: the latest ones, or those from an offset or a time on. They can be filtered. */
+/** Messages of a topic: the latest ones, or those from an offset or a time on. They can be filtered, followed and downloaded. */
 public final class MessagesPage implements Page {
     public static final String PATH = "/messages";
     public static final String TOPIC = "topic";
@@ -44,6 +47,10 @@ public final class MessagesPage implements Page {
     private static final String AFTER = "after";
     /** Show one message, and much more of it. */
     private static final String SINGLE = "single";
+    /** Follow the topic. The value is the number of steps so far. */
+    private static final String TAIL = "tail";
+
+    private static final String DOWNLOAD = "download";
 
     /** The page shows decoded messages, so users would expect to find everything that they see. */
     private static final String STORED_BYTES =
@@ -56,6 +63,14 @@ public final class MessagesPage implements Page {
     /** The positions of more would not fit into an address. */
     private static final int MAX_PARTITIONS = 200;
 
+    /** Half of the long responses that the HTTP server allows, so that metrics still get through. */
+    private static final int MAX_DOWNLOADS = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MessagesPage.class);
+
+    private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+    private final Tail tail;
+    private final boolean actions;
     private final MessageSearch search;
     private final SchemaDecoder schemas;
     private final PartitionOffsets offsets;
@@ -102,6 +117,8 @@ public final class MessagesPage implements Page {
      * @param summary what was searched; empty without a filter
      * @param nextTitle of the link to the next messages
      * @param next address of the next messages in the same direction; null if there are none
+     * @param live null unless the page follows the topic
+     * @param hasActions whether this broker allows actions
      */
     public record Messages(
             Form form,
@@ -111,16 +128,30 @@ public final class MessagesPage implements Page {
             boolean isSingle,
             String summary,
             String nextTitle,
-            String next) {}
+            String next,
+            Live live,
+            boolean hasActions) {}
 
+    /**
+     * The state of a page that follows the topic.
+     *
+     * @param next address of the next step; null after the last one
+     * @param hasGap whether messages after those of this step are left out
+     */
+    public record Live(String next, boolean hasGap) {}
+
+    /** @param actions whether the page offers to send messages */
     public MessagesPage(
             MessageSearch search,
             SchemaDecoder schemas,
             PartitionOffsets offsets,
             Supplier<MetadataImage> metadata,
+            boolean actions,
             int brokerId,
             Templates templates) {
         this.search = search;
+        this.tail = new Tail(search);
+        this.actions = actions;
         this.schemas = schemas;
         this.offsets = offsets;
         this.metadata = metadata;
@@ -145,9 +176,13 @@ public final class MessagesPage implements Page {
                 request.parameter(TEXT));
         Messages page;
         try {
-            page = messages(request, form);
+            if (request.isTrue(DOWNLOAD)) {
+                return download(request, form, user);
+            }
+            page = request.parameter(TAIL).isEmpty() ? messages(request, form) : follow(request, form, user);
         } catch (IllegalArgumentException e) {
-            page = new Messages(form, "Messages", List.of(e.getMessage()), List.of(), false, "", "", null);
+            page = new Messages(
+                    form, "Messages", List.of(e.getMessage()), List.of(), false, "", "", null, null, actions);
         }
         return templates.render("messages", new Frame(name, Section.TOPICS, user, brokerId), page);
     }
@@ -160,24 +195,13 @@ public final class MessagesPage implements Page {
         Filter filter = new Filter(form.key(), form.text());
         MessageSearch.Result result = search.search(new MessageSearch.Query(
                 form.topic(),
-                start(request, form),
+                start(request, form, MAX_PARTITIONS, Long.MAX_VALUE),
                 !isForward,
                 filter,
                 isSingle ? 1 : MESSAGES,
                 isSingle ? SINGLE_FIELD_BYTES : FIELD_BYTES));
         List<String> problems = new ArrayList<>(result.problems());
-        if (form.partition().isEmpty() && form.lastPartition() >= MAX_PARTITIONS) {
-            problems.add("Only partitions 0 to " + (MAX_PARTITIONS - 1)
-                    + " were searched. Choose one to see the messages of another.");
-        }
-        PageFields fields = new PageFields(schemas, search.newBudget());
-        List<MessageRow> rows = result.messages().stream()
-                .map(message -> row(form.topic(), message, fields))
-                .toList();
-        if (fields.isCut()) {
-            problems.add("The page was cut, because its messages are too long or take too long to decode."
-                    + (isSingle ? "" : " Open a message to see more of it."));
-        }
+        List<MessageRow> rows = rows(form, result.messages(), isSingle, problems);
         return new Messages(
                 form,
                 title(form, isForward),
@@ -186,7 +210,68 @@ public final class MessagesPage implements Page {
                 isSingle,
                 filter.isEmpty() ? "" : summary(result),
                 (filter.isEmpty() ? "Show " : "Search ") + (isForward ? "later" : "older") + " messages",
-                result.next().isEmpty() ? null : address(form, isForward ? AFTER : BEFORE, result.next()));
+                result.next().isEmpty() ? null : address(form, isForward ? AFTER : BEFORE, result.next()),
+                null,
+                actions);
+    }
+
+    private List<MessageRow> rows(Form form, List<Message> messages, boolean isSingle, List<String> problems) {
+        if (form.partition().isEmpty() && form.lastPartition() >= MAX_PARTITIONS) {
+            problems.add("Only partitions 0 to " + (MAX_PARTITIONS - 1)
+                    + " were searched. Choose one to see the messages of another.");
+        }
+        PageFields fields = new PageFields(schemas, search.newBudget());
+        List<MessageRow> rows = messages.stream()
+                .map(message -> row(form.topic(), message, fields))
+                .toList();
+        if (fields.isCut()) {
+            problems.add("The page was cut, because its messages are too long or take too long to decode."
+                    + (isSingle ? "" : " Open a message to see more of it."));
+        }
+        return rows;
+    }
+
+    /** The first step shows the latest messages. The browser adds the rows of later steps to them. */
+    private Messages follow(Request request, Form filled, User user) {
+        Form form = new Form(
+                filled.topic(), filled.partition(), filled.lastPartition(), "", "", filled.key(), filled.text());
+        long steps = number(request.parameter(TAIL), "step", Tail.MAX_STEPS);
+        if (steps == 0) {
+            LOG.info("{} at {} follows topic {} in the console", user.principal(), user.clientAddress(), form.topic());
+        }
+        Tail.Step step = tail.step(new MessageSearch.Query(
+                form.topic(),
+                start(request, form, MAX_PARTITIONS, Long.MAX_VALUE),
+                steps == 0,
+                new Filter(form.key(), form.text()),
+                MESSAGES,
+                FIELD_BYTES));
+        List<String> problems = new ArrayList<>(step.problems());
+        List<MessageRow> rows = rows(form, step.messages(), false, problems);
+        String next =
+                steps == Tail.MAX_STEPS ? null : address(form, AFTER, step.next()) + "&" + TAIL + "=" + (steps + 1);
+        return new Messages(
+                form, "Live tail", problems, rows, false, "", "", null, new Live(next, step.hasGap()), actions);
+    }
+
+    private Response download(Request request, Form form, User user) {
+        Filter filter = new Filter(form.key(), form.text());
+        Map<Integer, Long> from = start(request, form, Integer.MAX_VALUE, 0);
+        if (!downloads.tryAcquire()) {
+            return Response.text(
+                    503, "Too many downloads are running. Try again in a minute.", Map.of("Retry-After", "60"));
+        }
+        LOG.info("{} at {} downloads topic {} in the console", user.principal(), user.clientAddress(), form.topic());
+        return new Response(
+                200,
+                "application/x-ndjson",
+                // Without the second header, nginx holds the lines back.
+                Map.of(
+                        "Content-Disposition",
+                        "attachment; filename=\"" + form.topic() + ".jsonl\"",
+                        "X-Accel-Buffering",
+                        "no"),
+                new Download(search, form.topic(), filter, downloads::release).start(from, offsets));
     }
 
     private static String address(Form form, String direction, Map<Integer, Long> positions) {
@@ -223,18 +308,22 @@ public final class MessagesPage implements Page {
                 + (schemas.hasRegistry() ? STORED_BYTES : "");
     }
 
-    /** The positions where the search begins. */
-    private Map<Integer, Long> start(Request request, Form form) {
+    /**
+     * The positions where the search begins.
+     *
+     * @param otherwise the offset if the request has neither positions, nor an offset, nor a time
+     */
+    private Map<Integer, Long> start(Request request, Form form, int maxPartitions, long otherwise) {
         String positions = request.parameter(AFTER) + request.parameter(BEFORE);
         if (!positions.isEmpty()) {
             return checked(positions);
         }
         List<Integer> partitions = form.partition().isEmpty()
-                ? IntStream.rangeClosed(0, Math.min(form.lastPartition(), MAX_PARTITIONS - 1))
+                ? IntStream.rangeClosed(0, Math.min(form.lastPartition(), maxPartitions - 1))
                         .boxed()
                         .toList()
                 : List.of((int) number(form.partition(), "partition", form.lastPartition()));
-        ToLongFunction<Integer> start = partition -> Long.MAX_VALUE;
+        ToLongFunction<Integer> start = partition -> otherwise;
         if (!form.offset().isEmpty()) {
             long offset = number(form.offset(), "offset", Long.MAX_VALUE);
             start = partition -> offset;

@@ -12,6 +12,7 @@ import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.server.BrokerView;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.metadata.MetadataImage;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -39,6 +40,13 @@ public final class TopicPages {
                 TopicPage.PATH,
                 new TopicPage(metadata, statistics, settings, broker.config().listeners(), id, templates),
                 MessagesPage.PATH,
-                new MessagesPage(search, schemas, offsets, metadata, id, templates));
+                new MessagesPage(
+                        search,
+                        schemas,
+                        offsets,
+                        metadata,
+                        broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS),
+                        id,
+                        templates));
     }
 }

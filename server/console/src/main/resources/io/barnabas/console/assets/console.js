@@ -162,7 +162,13 @@ function addCopyButtons() {
   });
 }
 
+/** A live tail adds rows at the top. */
+function dropOldMessages() {
+  document.querySelectorAll("#rows > tr:nth-child(n + 501)").forEach((row) => row.remove());
+}
+
 function onNewContent() {
+  dropOldMessages();
   drawGraphs();
   addCopyButtons();
 }

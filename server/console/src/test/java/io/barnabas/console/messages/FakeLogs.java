@@ -22,16 +22,16 @@ import java.util.List;
 import java.util.Map;
 
 /** Partitions with records, which all brokers of a cluster have. */
-final class FakeLogs {
+public final class FakeLogs {
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
 
-    FakeLogs(FakeCluster cluster) {
+    public FakeLogs(FakeCluster cluster) {
         cluster.answer(FetchRequestData.class, this::fetch);
         cluster.answer(ListOffsetsRequestData.class, this::offsets);
     }
 
     /** Adds a batch to the end of a partition. It has its offsets already. */
-    void append(String topic, int partition, MemoryRecords batch) {
+    public void append(String topic, int partition, MemoryRecords batch) {
         logs.computeIfAbsent(new TopicPartition(topic, partition), tp -> new ArrayList<>())
                 .add(batch);
     }

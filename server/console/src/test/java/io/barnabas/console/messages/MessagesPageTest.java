@@ -45,6 +45,7 @@ class MessagesPageTest {
                 schemas,
                 cluster.offsets,
                 cluster.metadata::image,
+                true,
                 1,
                 new Templates());
     }

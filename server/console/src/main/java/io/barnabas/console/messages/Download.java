@@ -1,0 +1,214 @@
+package io.barnabas.console.messages;
+
+import io.barnabas.common.Failures;
+import io.barnabas.common.Json;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.console.messages.Message.Field;
+import io.barnabas.console.page.Format;
+import io.barnabas.http.Body;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Messages as JSON lines, one partition after the other, up to the ends that the partitions had at the start. A thread makes the
+ * next part when the client has taken the last one. A line with the member {@code problem} says that messages are missing.
+ */
+final class Download implements Body {
+    /** For the fetched batches and the written lines together. */
+    static final long MAX_BYTES = 512_000_000;
+    /** The HTTP server ends a response after a minute, and the last line must arrive before that. */
+    static final long MAX_MS = 45_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Download.class);
+    private static final int FETCH_BYTES = 256 << 10;
+    private static final int PART_BYTES = 1 << 20;
+
+    private final MessageSearch search;
+    private final String topic;
+    private final Budget budget;
+    private final BatchSearch batches;
+    private final Runnable onEnd;
+    /** The next offset of each partition that is not complete. */
+    private final NavigableMap<Integer, Long> positions = new TreeMap<>();
+
+    private final Map<Integer, Long> ends = new TreeMap<>();
+    private final ByteArrayOutputStream part = new ByteArrayOutputStream();
+    /** Whether more parts follow. The fields above belong to the thread that makes the part until this is done. */
+    private CompletableFuture<Boolean> made = CompletableFuture.completedFuture(true);
+
+    /** @param onEnd called once, when the download uses no thread any more */
+    Download(MessageSearch search, String topic, Filter filter, Runnable onEnd) {
+        this.search = search;
+        this.topic = topic;
+        this.budget = search.newBudget(MAX_BYTES, MAX_MS);
+        this.batches = new BatchSearch(filter, Message.MAX_WHOLE_FIELD_BYTES, budget);
+        this.onEnd = onEnd;
+    }
+
+    /** Begins at these offsets, by partition. Call once. */
+    Download start(Map<Integer, Long> from, PartitionOffsets offsets) {
+        makePart(() -> {
+            List<TopicPartition> partitions = from.keySet().stream()
+                    .map(partition -> new TopicPartition(topic, partition))
+                    .toList();
+            Map<TopicPartition, Long> starts = offsets.find(partitions, PartitionOffsets.EARLIEST);
+            offsets.find(starts.keySet(), PartitionOffsets.LATEST).forEach((tp, end) -> {
+                ends.put(tp.partition(), end);
+                positions.put(tp.partition(), Math.max(starts.get(tp), from.get(tp.partition())));
+            });
+            from.keySet().stream()
+                    .filter(partition -> !ends.containsKey(partition))
+                    .forEach(partition -> giveUp(partition, null));
+        });
+        return this;
+    }
+
+    @Override
+    public boolean isReady(Runnable onReady) {
+        if (made.isDone()) {
+            return true;
+        }
+        made.whenComplete((hasMore, failure) -> onReady.run());
+        return false;
+    }
+
+    @Override
+    public boolean writePart(OutputStream out) throws IOException {
+        boolean hasMore = made.join();
+        part.writeTo(out);
+        part.reset();
+        if (hasMore) {
+            makePart(this::read);
+        }
+        return hasMore;
+    }
+
+    @Override
+    public void close() {
+        made.whenComplete((hasMore, failure) -> onEnd.run());
+    }
+
+    private void makePart(Runnable work) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        work.run();
+                        result.complete(!positions.isEmpty());
+                    } catch (RuntimeException | Error e) {
+                        result.completeExceptionally(e);
+                        LOG.error(
+                                "The download of topic {} failed. Its connection is closed", topic, Failures.triage(e));
+                    }
+                },
+                "console-download");
+        thread.setDaemon(true);
+        thread.start();
+        made = result;
+    }
+
+    /** Reads until there is a line. So a download whose client has left ends soon, unless its filter finds nothing. */
+    private void read() {
+        while (!positions.isEmpty() && part.size() == 0) {
+            int partition = positions.firstKey();
+            if (positions.get(partition) >= ends.get(partition)) {
+                positions.remove(partition);
+            } else if (budget.isSpent()) {
+                Map<String, Object> line = new LinkedHashMap<>();
+                line.put(
+                        "problem",
+                        "The download was cut, because it may take only " + Format.bytes(MAX_BYTES) + " and "
+                                + Format.duration(MAX_MS) + ".");
+                line.put("nextOffsets", positions);
+                write(line);
+                positions.clear();
+            } else {
+                read(partition);
+            }
+        }
+    }
+
+    private void read(int partition) {
+        MessageSearch.Fetched fetched = search.fetch(topic, partition, positions.get(partition), FETCH_BYTES);
+        if (fetched == null || fetched.error() != Errors.NONE) {
+            giveUp(partition, fetched == null ? null : fetched.error());
+            return;
+        }
+        budget.onFetched(fetched.records().sizeInBytes());
+        if (fetched.records().firstBatch() == null) {
+            positions.remove(partition);
+        }
+        for (RecordBatch batch : fetched.records().batches()) {
+            if (!batches.search(partition, batch, positions.get(partition), ends.get(partition), this::add)) {
+                return;
+            }
+            positions.merge(partition, batch.nextOffset(), Math::max);
+        }
+    }
+
+    /** @param error null if the leader does not answer */
+    private void giveUp(int partition, Errors error) {
+        Long next = positions.remove(partition);
+        Map<String, Object> line = new LinkedHashMap<>();
+        line.put(
+                "problem",
+                "Partition " + partition + ": " + (error == null ? "Its leader does not answer." : error.message()));
+        line.put("nextOffsets", next == null ? Map.of() : Map.of(partition, next));
+        write(line);
+    }
+
+    private boolean add(Message message) {
+        Map<String, Object> line = new LinkedHashMap<>();
+        line.put("partition", message.partition());
+        line.put("offset", message.offset());
+        line.put("timestamp", message.timestamp());
+        if (message.value() != null) {
+            put(line, "key", message.key());
+            put(line, "value", message.value());
+            line.put(
+                    "headers",
+                    message.headers().stream()
+                            .map(header ->
+                                    put(new LinkedHashMap<>(Map.of("name", header.name())), "value", header.value()))
+                            .toList());
+            if (!message.isWhole()) {
+                line.put("cut", true);
+            }
+        }
+        if (!message.note().isEmpty()) {
+            line.put("note", message.note());
+        }
+        write(line);
+        positions.put(message.partition(), message.offset() + 1);
+        return part.size() < PART_BYTES;
+    }
+
+    private static Map<String, Object> put(Map<String, Object> object, String name, Field field) {
+        String text = field.size() < 0 ? null : FieldText.decode(field.bytes(), field.isCut());
+        if (text == null && field.size() >= 0) {
+            object.put(name + "Base64", field.bytes());
+        } else {
+            object.put(name, text);
+        }
+        return object;
+    }
+
+    private void write(Map<String, Object> line) {
+        byte[] bytes = Json.bytes(line);
+        part.writeBytes(bytes);
+        part.write('\n');
+        budget.onFetched(bytes.length);
+    }
+}
