@@ -34,7 +34,7 @@
   @if(page.token() != null)
     <form method="post" action="/actions/confirm">
       <input type="hidden" name="token" value="${page.token()}">
-      <button>${page.title()}</button>
+      <button class="${page.problems().isEmpty() ? null : "destructive"}">${page.title()}</button>
     </form>
   @endif
   @if(page.next() != null)

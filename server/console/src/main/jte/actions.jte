@@ -3,8 +3,10 @@
 @param Frame frame
 @param Actions page
 @template.layout(frame = frame, content = @`
-  <h1>Actions</h1>
-  @if(page.enabled())
+  <h1>Actions@if(!page.topic().isEmpty()) for <a href="/topic?name=${page.topic()}">${page.topic()}</a>@endif</h1>
+  @if(page.enabled() && !page.topic().isEmpty())
+    @template.topicactions(page = page)
+  @elseif(page.enabled())
     <p>Each action first shows what it will change.</p>
     <article>
       <h2>Create a topic</h2>
@@ -25,11 +27,12 @@
       </form>
     </article>
     <article>
-      <h2>Reset offsets</h2>
-      <p>Open a <a href="/groups?state=Empty">consumer group without members</a>.</p>
+      <h2>More actions</h2>
+      <p>To produce a message, or to change, empty or delete a topic, open the <a href="/topics">topic</a>.</p>
+      <p>To reset its offsets or delete it, open a <a href="/groups?state=Empty">consumer group without members</a>.</p>
     </article>
   @else
-    <p>This console only reads. To create topics, reset offsets and elect leaders here, add this line to the
+    <p>This console only reads. To produce messages and to change topics, groups and connectors here, add this line to the
       <code>server.properties</code> of broker ${frame.brokerId()}, and restart it:</p>
     <pre><code>barnabas.http.actions=true</code></pre>
     <p>On a secured cluster, users need the same permissions as with Kafka's tools.</p>

@@ -1,3 +1,4 @@
+@import io.barnabas.console.page.Address
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.integration.ConnectorsPage.Connectors
 @param Frame frame
@@ -31,6 +32,9 @@
                   ${connector.state()}
                 @else
                   <mark>${connector.state()}</mark>
+                @endif
+                @if(page.hasActions())
+                  <br><a href="${Address.of("/actions/restart-connector", "connector", connector.name())}">Restart</a>
                 @endif
               </td>
               <td class="number">${connector.tasks()}</td>

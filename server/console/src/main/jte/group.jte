@@ -97,4 +97,5 @@
       </details>
     </section>
   @endif
+  @template.deletegroup(page = page)
 `)

@@ -26,6 +26,7 @@
         <pre class="command"><code>${page.tolerance().problem().command()}</code></pre>
       </article>
     @endif
+    @template.topiclinks(topic = page.name())
     <h2>Partitions</h2>
     <table>
       <thead><tr>

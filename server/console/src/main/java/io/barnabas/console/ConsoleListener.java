@@ -8,6 +8,7 @@ import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.CoordinatedGroups;
 import io.barnabas.console.groups.GroupLag;
@@ -128,10 +129,18 @@ public final class ConsoleListener implements HttpListener {
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
-        pages.put(Section.ACTIONS.path(), new ActionsPage(actions, broker.brokerId(), templates));
+        pages.put(
+                Section.ACTIONS.path(),
+                new ActionsPage(actions, new TopicSettings(brokers, broker.brokerId()), broker.brokerId(), templates));
         if (actions) {
             ActionPages changing = new ActionPages(broker.time(), broker.brokerId(), templates);
-            pages.putAll(changing.previews(brokers, groups, offsets, metadata));
+            pages.putAll(changing.previews(
+                    brokers,
+                    groups,
+                    offsets,
+                    metadata,
+                    IntegrationPages.connect(broker.config().getString(BarnabasConfigs.CONNECT_URL))));
+            changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
         pages.forEach((path, page) -> sites.put(path, threads.site(page)));

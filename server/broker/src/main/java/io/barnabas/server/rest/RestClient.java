@@ -13,7 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Sends GET requests and waits some seconds at most. Thread-safe. */
+/** Sends requests without content and waits some seconds at most. Thread-safe. */
 public final class RestClient {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int READ_TIMEOUT_MS = 2_000;
@@ -44,8 +44,14 @@ public final class RestClient {
      * @throws IOException if the server does not answer
      */
     public Answer get(RestServer server, String path) throws IOException {
+        return send("GET", server, path);
+    }
+
+    /** As {@link #get}, with any HTTP method. */
+    public Answer send(String method, RestServer server, String path) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(server.url() + path).toURL().openConnection();
+        connection.setRequestMethod(method);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(READ_TIMEOUT_MS);
         connection.setInstanceFollowRedirects(false);

@@ -5,6 +5,8 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.integration.JsonSource;
+import io.barnabas.console.messages.MessageSearch;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
@@ -23,35 +25,59 @@ import org.slf4j.LoggerFactory;
 public final class ActionPages {
     /** The path of {@link #confirm}. */
     public static final String CONFIRM = "/actions/confirm";
+    /** The only preview that takes POST, because a message does not belong into an address. */
+    public static final String PRODUCE = "/actions/produce";
 
     private static final Logger LOG = LoggerFactory.getLogger(ActionPages.class);
     private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}");
     private static final int MAX_ROWS = 100;
 
+    private final Time time;
     private final PendingPlans pending;
     private final int brokerId;
     private final Templates templates;
 
     public ActionPages(Time time, int brokerId, Templates templates) {
+        this.time = time;
         this.pending = new PendingPlans(time);
         this.brokerId = brokerId;
         this.templates = templates;
     }
 
-    /** The pages that show what each action would change, by their path. */
+    /**
+     * The pages that show what each action would change, by their path.
+     *
+     * @param connect null if the broker has no address of Kafka Connect
+     */
     public Map<String, Page> previews(
-            BrokerClient brokers, ClusterGroups groups, PartitionOffsets offsets, Supplier<MetadataImage> metadata) {
-        return Map.of(
-                "/actions/offsets", preview(new OffsetReset(groups, offsets, brokers)),
-                "/actions/topic", preview(new TopicCreation(metadata, brokers)),
-                "/actions/leaders", preview(new LeaderElection(metadata, brokers)));
+            BrokerClient brokers,
+            ClusterGroups groups,
+            PartitionOffsets offsets,
+            Supplier<MetadataImage> metadata,
+            JsonSource connect) {
+        TopicAlteration alteration = new TopicAlteration(metadata, brokers, brokerId);
+        TopicDeletion deletion = new TopicDeletion(metadata, brokers, offsets);
+        MessageSending sending =
+                new MessageSending(metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), time);
+        return Map.ofEntries(
+                Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
+                Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),
+                Map.entry("/actions/topic", preview(new TopicCreation(metadata, brokers))),
+                Map.entry("/actions/setting", preview(alteration::planSetting)),
+                Map.entry("/actions/partitions", preview(alteration::planPartitions)),
+                Map.entry("/actions/empty-topic", preview(deletion::planEmptying)),
+                Map.entry("/actions/delete-topic", preview(deletion::planDeletion)),
+                Map.entry(PRODUCE, preview(sending::planNew)),
+                Map.entry("/actions/resend", preview(sending::planCopy)),
+                Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers))),
+                Map.entry("/actions/restart-connector", preview(new ConnectorRestart(connect))));
     }
 
     /**
      * The content of a page.
      *
      * @param notes one sentence each
-     * @param problems why something is not possible or did not work, one sentence each
+     * @param problems why something is not possible or did not work, one sentence each. With a token: what can be lost
      * @param moreRows the number of rows that are not shown
      * @param token confirms the change. Null if there is nothing to confirm
      * @param next the address of a page that shows the result. Null if there is none
@@ -81,7 +107,7 @@ public final class ActionPages {
                     new Step(
                             plan.title(),
                             plan.notes(),
-                            List.of(),
+                            plan.warning() == null ? List.of() : List.of(plan.warning()),
                             plan.columns(),
                             rows,
                             plan.rows().size() - rows.size(),

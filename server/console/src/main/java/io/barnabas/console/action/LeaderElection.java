@@ -26,9 +26,6 @@ import java.util.stream.Collectors;
 
 /** Moves leaderships back to the preferred replicas, for example after a restart of a broker. */
 final class LeaderElection implements Action {
-    /** Less than the broker client waits, so that the controller answers in any case. */
-    private static final int TIMEOUT_MS = 4_000;
-
     private static final int MAX_IN_REQUEST = 1_000;
     private static final int MAX_VERSION = 2;
     private static final byte PREFERRED = 0;
@@ -95,11 +92,8 @@ final class LeaderElection implements Action {
     }
 
     private static void requirePermission(User user) {
-        if (!user.calling(ApiKeys.ELECT_LEADERS)
-                .may(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
-            throw new ActionException(
-                    user.refusal(AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
-        }
+        Checks.permission(
+                user, ApiKeys.ELECT_LEADERS, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
     private List<String> elect(List<TopicPartition> partitions) {
@@ -136,6 +130,6 @@ final class LeaderElection implements Action {
         return new ElectLeadersRequestData()
                 .setElectionType(PREFERRED)
                 .setTopicPartitions(new ArrayList<>(topics.values()))
-                .setTimeoutMs(TIMEOUT_MS);
+                .setTimeoutMs(Checks.TIMEOUT_MS);
     }
 }

@@ -93,9 +93,7 @@ final class OffsetReset implements Action {
     }
 
     private static void require(User user, ResourceType type, String name) {
-        if (!user.calling(ApiKeys.OFFSET_COMMIT).may(AclOperation.READ, type, name)) {
-            throw new ActionException(user.refusal(AclOperation.READ, type, name));
-        }
+        Checks.permission(user, ApiKeys.OFFSET_COMMIT, AclOperation.READ, type, name);
     }
 
     private static void requireTopics(User user, Map<TopicPartition, Long> partitions) {

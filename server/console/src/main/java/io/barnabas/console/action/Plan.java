@@ -8,6 +8,7 @@ import java.util.function.Function;
  * A change to the cluster that has not happened yet.
  *
  * @param title what happens, also for the log: {@code Create topic orders}
+ * @param warning what can be lost; null if nothing can
  * @param notes what the user should know, one sentence each
  * @param columns the titles of the columns of {@code rows}
  * @param rows what will be different afterwards
@@ -17,8 +18,20 @@ import java.util.function.Function;
  */
 record Plan(
         String title,
+        String warning,
         List<String> notes,
         List<String> columns,
         List<List<String>> rows,
         String next,
-        Function<User, List<String>> change) {}
+        Function<User, List<String>> change) {
+    /** A change that destroys nothing. */
+    Plan(
+            String title,
+            List<String> notes,
+            List<String> columns,
+            List<List<String>> rows,
+            String next,
+            Function<User, List<String>> change) {
+        this(title, null, notes, columns, rows, next, change);
+    }
+}

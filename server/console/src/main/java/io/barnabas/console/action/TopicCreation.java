@@ -21,9 +21,6 @@ import java.util.function.Supplier;
 
 /** Creates a topic. */
 final class TopicCreation implements Action {
-    /** Less than the broker client waits, so that the controller answers in any case. */
-    private static final int TIMEOUT_MS = 4_000;
-
     private static final int MAX_VERSION = 7;
     /** The brokers' default. */
     private static final String DEFAULT = "-1";
@@ -109,7 +106,7 @@ final class TopicCreation implements Action {
                 metadata.get().controllerId(),
                 new CreateTopicsRequestData()
                         .setTopics(List.of(topic))
-                        .setTimeoutMs(TIMEOUT_MS)
+                        .setTimeoutMs(Checks.TIMEOUT_MS)
                         .setValidateOnly(validateOnly),
                 MAX_VERSION,
                 (CreateTopicsResponseData read) -> read));
@@ -118,14 +115,10 @@ final class TopicCreation implements Action {
                     "The controller does not answer. Look whether the topic exists before you try again.");
         }
         CreatableTopicResult result = response.topics().get(0);
-        Errors error = Errors.forCode(result.errorCode());
-        if (error == Errors.REQUEST_TIMED_OUT) {
+        if (result.errorCode() == Errors.REQUEST_TIMED_OUT.code()) {
             throw new ActionException("The topic exists, but some of its partitions have no leaders yet.");
         }
-        if (error != Errors.NONE) {
-            String reason = result.errorMessage();
-            throw new ActionException(reason == null || reason.isEmpty() ? error.message() : reason);
-        }
+        Checks.noError(result.errorCode(), result.errorMessage());
         return result;
     }
 }

@@ -24,12 +24,17 @@ public final class ConnectorsPage implements Page {
     private static final String RUNNING = "RUNNING";
 
     private final JsonSource connect;
+    private final boolean actions;
     private final int brokerId;
     private final Templates templates;
 
-    /** @param connect null if the broker has no address of it */
-    public ConnectorsPage(JsonSource connect, int brokerId, Templates templates) {
+    /**
+     * @param connect null if the broker has no address of it
+     * @param actions whether the page offers to restart connectors
+     */
+    public ConnectorsPage(JsonSource connect, boolean actions, int brokerId, Templates templates) {
         this.connect = connect;
+        this.actions = actions;
         this.brokerId = brokerId;
         this.templates = templates;
     }
@@ -45,7 +50,7 @@ public final class ConnectorsPage implements Page {
             String name, String type, String state, boolean isHealthy, String tasks, List<String> failures) {}
 
     /** The content of the page. The problem is empty if the connectors are known. */
-    public record Connectors(boolean hasConnect, String problem, List<ConnectorRow> rows) {}
+    public record Connectors(boolean hasConnect, boolean hasActions, String problem, List<ConnectorRow> rows) {}
 
     @Override
     public Response show(Request request, User user) {
@@ -59,16 +64,16 @@ public final class ConnectorsPage implements Page {
 
     private Connectors connectors() {
         if (connect == null) {
-            return new Connectors(false, "", List.of());
+            return new Connectors(false, actions, "", List.of());
         }
         try {
             List<ConnectorRow> rows = new ArrayList<>();
             new TreeMap<>(Answers.object(connect.get("/connectors?expand=status")))
                     .forEach((name, connector) -> rows.add(
                             row(name, Answers.object(Answers.object(connector).get("status")))));
-            return new Connectors(true, "", rows);
+            return new Connectors(true, actions, "", rows);
         } catch (IOException e) {
-            return new Connectors(true, e.getMessage(), List.of());
+            return new Connectors(true, actions, e.getMessage(), List.of());
         }
     }
 

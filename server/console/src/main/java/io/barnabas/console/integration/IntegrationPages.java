@@ -27,7 +27,11 @@ public final class IntegrationPages {
                 SubjectPage.PATH,
                 new SubjectPage(registry, brokerId, templates),
                 Section.CONNECTORS.path(),
-                new ConnectorsPage(connect(config.getString(BarnabasConfigs.CONNECT_URL)), brokerId, templates));
+                new ConnectorsPage(
+                        connect(config.getString(BarnabasConfigs.CONNECT_URL)),
+                        config.getBoolean(BarnabasConfigs.HTTP_ACTIONS),
+                        brokerId,
+                        templates));
     }
 
     private static JsonSource registry(KafkaConfig config) {
@@ -38,7 +42,7 @@ public final class IntegrationPages {
     }
 
     /** Null without a URL. An invalid one fails only this page, because health checks and metrics share the listener. */
-    static JsonSource connect(String url) {
+    public static JsonSource connect(String url) {
         if (url.isEmpty()) {
             return null;
         }

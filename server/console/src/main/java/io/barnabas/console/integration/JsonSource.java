@@ -13,4 +13,9 @@ public interface JsonSource {
      * @throws IOException if the server does not answer or refuses the request. The message is a sentence for the user
      */
     Object get(String path) throws IOException;
+
+    /** Sends a POST without content. It blocks and fails as {@link #get} does. */
+    default void post(String path) throws IOException {
+        throw new IOException("This server can only be read.");
+    }
 }

@@ -22,11 +22,20 @@ final class RestSource implements JsonSource {
 
     @Override
     public Object get(String path) throws IOException {
+        return send("GET", path);
+    }
+
+    @Override
+    public void post(String path) throws IOException {
+        send("POST", path);
+    }
+
+    private Object send(String method, String path) throws IOException {
         IOException failure = null;
         for (RestServer server : servers) {
             RestClient.Answer answer;
             try {
-                answer = client.get(server, path);
+                answer = client.send(method, server, path);
             } catch (IOException e) {
                 failure = new IOException(name + " does not answer at " + server.url() + ".", e);
                 continue;
@@ -37,6 +46,10 @@ final class RestSource implements JsonSource {
     }
 
     private Object json(RestServer server, RestClient.Answer answer) throws IOException {
+        if (answer.status() == HttpURLConnection.HTTP_ACCEPTED
+                || answer.status() == HttpURLConnection.HTTP_NO_CONTENT) {
+            return null;
+        }
         try {
             Object json = Json.value(answer.body(), server.url().toString());
             if (answer.status() == HttpURLConnection.HTTP_OK) {

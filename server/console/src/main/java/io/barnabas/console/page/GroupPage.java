@@ -37,7 +37,7 @@ public final class GroupPage implements Page {
     private final int brokerId;
     private final Templates templates;
 
-    /** @param actions whether the page offers to reset offsets */
+    /** @param actions whether the page offers to reset offsets and to delete the group */
     public GroupPage(
             ClusterGroups groups, PartitionOffsets offsets, boolean actions, int brokerId, Templates templates) {
         this.groups = groups;
@@ -96,7 +96,8 @@ public final class GroupPage implements Page {
             String memberCount,
             List<MemberRow> members,
             Slice<PartitionRow> partitions,
-            List<String> resetTopics) {}
+            List<String> resetTopics,
+            boolean canBeDeleted) {}
 
     @Override
     public Response show(Request request, User user) {
@@ -208,7 +209,8 @@ public final class GroupPage implements Page {
                         .toList(),
                 Slice.of(sorted, from, index -> Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, index))
                         .map(GroupPage::row),
-                actions && members.isEmpty() ? topics(positions) : List.of());
+                actions && members.isEmpty() ? topics(positions) : List.of(),
+                actions && group.groupState().equals("Empty"));
     }
 
     private static String explanation(String state) {

@@ -109,7 +109,7 @@ class ActionPagesTest {
     }
 
     private String preview(String path, String... parameters) {
-        return Html.of(pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image)
+        return Html.of(pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, null)
                 .get(path)
                 .show(Html.request(parameters), user));
     }

@@ -82,7 +82,7 @@ class IntegrationPagesTest {
                 {"copy": {"status": {"type": "sink", "connector": {"state": "RUNNING"},
                   "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "No table in db://u:pw@h\\n at x"}]}}}""");
 
-        String page = show(new ConnectorsPage(this::answer, 1, templates));
+        String page = show(new ConnectorsPage(this::answer, false, 1, templates));
 
         assertTrue(page.contains("copy Task 1: No table in db://[hidden]@h sink RUNNING 1 of 2"), page);
     }
@@ -92,9 +92,9 @@ class IntegrationPagesTest {
         assertTrue(show(new SubjectsPage(this::answer, 1, templates)).contains("The server does not answer."));
         assertTrue(show(new SubjectPage(this::answer, 1, templates), "subject", "a")
                 .contains("does not answer"));
-        assertTrue(show(new ConnectorsPage(this::answer, 1, templates)).contains("does not answer"));
+        assertTrue(show(new ConnectorsPage(this::answer, false, 1, templates)).contains("does not answer"));
         assertTrue(show(new SubjectsPage(null, 1, templates)).contains("confluent.schema.registry.url"));
-        assertEquals(1, show(new ConnectorsPage(null, 1, templates)).split("barnabas.connect.url").length - 1);
+        assertEquals(1, show(new ConnectorsPage(null, false, 1, templates)).split("barnabas.connect.url").length - 1);
     }
 
     @Test
@@ -119,7 +119,7 @@ class IntegrationPagesTest {
         }
         assertEquals(
                 403,
-                new ConnectorsPage(this::answer, 1, templates)
+                new ConnectorsPage(this::answer, false, 1, templates)
                         .show(Html.request(), reader)
                         .status());
     }

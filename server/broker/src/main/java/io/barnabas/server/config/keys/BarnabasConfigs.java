@@ -97,8 +97,8 @@ public final class BarnabasConfigs {
                     HTTP_ACTIONS,
                     false,
                     MEDIUM,
-                    "Let users of the web console create topics, reset offsets and elect leaders, each with the permission that"
-                            + " Kafka requires. Otherwise the console only reads.")));
+                    "Let users of the web console produce messages and change topics, groups and connectors, each with the"
+                            + " permission that Kafka requires. Otherwise the console only reads.")));
 
     private BarnabasConfigs() {}
 }

@@ -1,0 +1,92 @@
+package io.barnabas.console.action;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.server.metadata.TopicImage;
+import java.util.concurrent.CompletableFuture;
+
+/** The checks that actions share. Each one throws an {@link ActionException} if it fails. */
+final class Checks {
+    /** For requests. Less than the broker client waits, so that a broker that works answers in any case. */
+    static final int TIMEOUT_MS = 4_000;
+
+    /** The schema registry's default topic. */
+    private static final String SCHEMAS = "_schemas";
+
+    private Checks() {}
+
+    /** @param api the request that the user would send as a Kafka client */
+    static void permission(User user, ApiKeys api, AclOperation operation, ResourceType type, String name) {
+        if (!user.calling(api).may(operation, type, name)) {
+            throw new ActionException(user.refusal(operation, type, name));
+        }
+    }
+
+    /** Returns a topic that the user may change in this way. */
+    static TopicImage topic(MetadataImage image, User user, ApiKeys api, AclOperation operation, String name) {
+        permission(user, api, operation, ResourceType.TOPIC, name);
+        if (InternalTopics.contains(name) || name.equals(SCHEMAS)) {
+            throw new ActionException(name + " is an internal topic. The console does not change it.");
+        }
+        TopicImage topic = image.topic(name);
+        if (topic == null) {
+            throw new ActionException("There is no topic " + name + ".");
+        }
+        return topic;
+    }
+
+    /** Checks again at the confirmation. The user has not agreed to change a new topic with the same name. */
+    static void sameTopic(MetadataImage image, User user, ApiKeys api, AclOperation operation, TopicImage planned) {
+        if (!topic(image, user, api, operation, planned.name()).topicId().equals(planned.topicId())) {
+            throw new ActionException("The topic was deleted and created again. Nothing has changed.");
+        }
+    }
+
+    /** @param broker its role, for the message: {@code The controller} */
+    static <R> R answer(String broker, CompletableFuture<R> answer) {
+        R result = BrokerClient.await(answer);
+        if (result == null) {
+            throw new ActionException(
+                    broker + " does not answer. Look whether something has changed before you try again.");
+        }
+        return result;
+    }
+
+    /** @param message of the broker; can be null */
+    static void noError(short code, String message) {
+        if (code != Errors.NONE.code()) {
+            throw new ActionException(reason(code, message));
+        }
+    }
+
+    /** Explains an error of a broker. */
+    static String reason(short code, String message) {
+        Errors error = Errors.forCode(code);
+        return switch (error) {
+            case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND ->
+                "Not all brokers have confirmed the change yet, but it can still take effect. Look before you try again.";
+            case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED ->
+                "The console sends its requests as the brokers' own user, which lacks this permission. Add that user to super.users.";
+            default -> message == null || message.isEmpty() ? error.message() : message;
+        };
+    }
+
+    /** @param what for the message: {@code partition} */
+    static long number(String text, String what, long max) {
+        try {
+            long number = Long.parseLong(text.strip());
+            if (number >= 0 && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // The same message follows.
+        }
+        throw new ActionException("\"" + text + "\" is not a possible " + what + ".");
+    }
+}

@@ -1,0 +1,67 @@
+package io.barnabas.console.action;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DeleteGroupsRequestData;
+import io.barnabas.common.message.DeleteGroupsResponseData;
+import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Section;
+import io.barnabas.http.Request;
+import java.util.List;
+
+/** Deletes a consumer group without members. */
+final class GroupDeletion implements Action {
+    private static final int MAX_VERSION = 2;
+
+    private final ClusterGroups groups;
+    private final BrokerClient brokers;
+
+    GroupDeletion(ClusterGroups groups, BrokerClient brokers) {
+        this.groups = groups;
+        this.brokers = brokers;
+    }
+
+    @Override
+    public Plan plan(Request request, User user) {
+        String group = request.parameter("group");
+        requirePermission(user, group);
+        DescribedGroup described = groups.describe(List.of(group)).get(group);
+        if (described == null) {
+            throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
+        } else if (described.groupState().equals("Dead")) {
+            throw new ActionException("There is no group " + group + ".");
+        } else if (!described.members().isEmpty()) {
+            throw new ActionException("The group has "
+                    + Format.count(described.members().size(), "member") + ". Stop its members first.");
+        }
+        return new Plan(
+                "Delete group " + group,
+                "Its offsets are deleted for good. If its consumers start again, they skip messages or read them again, as auto.offset.reset says.",
+                List.of(),
+                List.of(),
+                List.of(),
+                Section.GROUPS.path(),
+                confirming -> {
+                    requirePermission(confirming, group);
+                    short error = Checks.answer(
+                            "The coordinator of the group",
+                            brokers.send(
+                                    groups.coordinator(group),
+                                    new DeleteGroupsRequestData().setGroupsNames(List.of(group)),
+                                    MAX_VERSION,
+                                    (DeleteGroupsResponseData read) ->
+                                            read.results().get(0).errorCode()));
+                    Checks.noError(error, null);
+                    return List.of();
+                });
+    }
+
+    private static void requirePermission(User user, String group) {
+        Checks.permission(user, ApiKeys.DELETE_GROUPS, AclOperation.DELETE, ResourceType.GROUP, group);
+    }
+}

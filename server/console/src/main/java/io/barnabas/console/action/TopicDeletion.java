@@ -1,0 +1,151 @@
+package io.barnabas.console.action;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.message.DeleteRecordsRequestData;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import io.barnabas.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import io.barnabas.common.message.DeleteRecordsResponseData;
+import io.barnabas.common.message.DeleteTopicsRequestData;
+import io.barnabas.common.message.DeleteTopicsResponseData;
+import io.barnabas.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.console.page.Address;
+import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Section;
+import io.barnabas.http.Request;
+import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.server.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Deletes the messages of a topic, or the topic itself. */
+final class TopicDeletion {
+    private static final int MAX_RECORDS_VERSION = 2;
+    /** The last version that addresses topics by name only. Topics of old clusters have no ids. */
+    private static final int MAX_TOPICS_VERSION = 5;
+
+    private static final List<String> COLUMNS = List.of("Partition", "Messages");
+
+    private final Supplier<MetadataImage> metadata;
+    private final BrokerClient brokers;
+    private final PartitionOffsets offsets;
+
+    TopicDeletion(Supplier<MetadataImage> metadata, BrokerClient brokers, PartitionOffsets offsets) {
+        this.metadata = metadata;
+        this.brokers = brokers;
+        this.offsets = offsets;
+    }
+
+    Plan planEmptying(Request request, User user) {
+        ApiKeys api = ApiKeys.DELETE_RECORDS;
+        TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
+        Map<TopicPartition, Long> ends = offsets.find(partitions(topic), PartitionOffsets.LATEST);
+        if (ends.size() < topic.partitionCount()) {
+            throw new ActionException("Not all leaders of the topic answer. Try again in a few seconds.");
+        }
+        return new Plan(
+                "Empty topic " + topic.name(),
+                "These messages are deleted for good, also if consumers have not read them.",
+                List.of("Messages that arrive from now on stay. So do the settings, and the offsets of groups."),
+                COLUMNS,
+                rows(topic, ends),
+                Address.of("/topic", "name", topic.name()),
+                confirming -> {
+                    Checks.sameTopic(metadata.get(), confirming, api, AclOperation.DELETE, topic);
+                    return empty(topic.name(), ends);
+                });
+    }
+
+    private List<String> empty(String topic, Map<TopicPartition, Long> ends) {
+        MetadataImage image = metadata.get();
+        Map<Integer, DeleteRecordsTopic> byLeader = new TreeMap<>();
+        ends.forEach((tp, end) -> byLeader.computeIfAbsent(
+                        image.hasLeader(topic, tp.partition())
+                                ? image.partition(topic, tp.partition()).leader()
+                                : -1,
+                        leader -> new DeleteRecordsTopic().setName(topic))
+                .partitions()
+                .add(new DeleteRecordsPartition()
+                        .setPartitionIndex(tp.partition())
+                        .setOffset(end)));
+        Map<Integer, CompletableFuture<DeleteRecordsResponseData>> answers = new TreeMap<>();
+        byLeader.forEach((leader, led) -> answers.put(
+                leader,
+                brokers.send(
+                        leader,
+                        new DeleteRecordsRequestData().setTopics(List.of(led)).setTimeoutMs(Checks.TIMEOUT_MS),
+                        MAX_RECORDS_VERSION,
+                        (DeleteRecordsResponseData read) -> read)));
+        List<String> problems = new ArrayList<>();
+        answers.forEach((leader, answer) -> {
+            DeleteRecordsResponseData response = BrokerClient.await(answer);
+            if (response == null) {
+                byLeader.get(leader)
+                        .partitions()
+                        .forEach(asked ->
+                                problems.add("Partition " + asked.partitionIndex() + ": Its leader does not answer."));
+                return;
+            }
+            response.topics().stream()
+                    .flatMap(result -> result.partitions().stream())
+                    .filter(result -> result.errorCode() != Errors.NONE.code())
+                    .forEach(result -> problems.add("Partition " + result.partitionIndex() + ": "
+                            + (result.errorCode() == Errors.POLICY_VIOLATION.code()
+                                    ? "A topic can only be emptied if its cleanup.policy has delete."
+                                    : Checks.reason(result.errorCode(), null))));
+        });
+        return problems;
+    }
+
+    Plan planDeletion(Request request, User user) {
+        ApiKeys api = ApiKeys.DELETE_TOPICS;
+        TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
+        return new Plan(
+                "Delete topic " + topic.name(),
+                "The topic is deleted for good, with its messages, its settings, and the offsets of groups in it.",
+                List.of(),
+                COLUMNS,
+                rows(topic, offsets.find(partitions(topic), PartitionOffsets.LATEST)),
+                Section.TOPICS.path(),
+                confirming -> {
+                    Checks.sameTopic(metadata.get(), confirming, api, AclOperation.DELETE, topic);
+                    DeletableTopicResult result = Checks.answer(
+                            "The controller",
+                            brokers.send(
+                                    metadata.get().controllerId(),
+                                    new DeleteTopicsRequestData()
+                                            .setTopicNames(List.of(topic.name()))
+                                            .setTimeoutMs(Checks.TIMEOUT_MS),
+                                    MAX_TOPICS_VERSION,
+                                    (DeleteTopicsResponseData read) ->
+                                            read.responses().get(0)));
+                    Checks.noError(result.errorCode(), result.errorMessage());
+                    return List.of();
+                });
+    }
+
+    private static List<TopicPartition> partitions(TopicImage topic) {
+        return IntStream.range(0, topic.partitionCount())
+                .mapToObj(partition -> new TopicPartition(topic.name(), partition))
+                .toList();
+    }
+
+    private List<List<String>> rows(TopicImage topic, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> starts = offsets.find(ends.keySet(), PartitionOffsets.EARLIEST);
+        return partitions(topic).stream()
+                .map(tp -> List.of(
+                        Integer.toString(tp.partition()),
+                        starts.containsKey(tp) ? Format.count(Math.max(0, ends.get(tp) - starts.get(tp))) : "unknown"))
+                .toList();
+    }
+}
