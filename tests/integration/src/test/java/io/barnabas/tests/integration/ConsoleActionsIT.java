@@ -185,8 +185,9 @@ class ConsoleActionsIT {
                 "producing ends with: " + text,
                 LIMIT,
                 () -> {
-                    page[0] = confirm(send("alice", "/actions/produce", "value=confidential&partition=0&topic=" + topic)
-                            .body());
+                    String preview = send("alice", "/actions/produce", "value=confidential&partition=0&topic=" + topic)
+                            .body();
+                    page[0] = TOKEN.matcher(preview).find() ? confirm(preview) : preview;
                     return page[0].contains(text);
                 },
                 () -> page[0]);
