@@ -1,7 +1,9 @@
 @import io.barnabas.console.history.Graph
 @param Graph graph
-<table class="${graph.classes()}" data-unit="${graph.unit()}">
-  <caption>${graph.title()}</caption>
+@param String title = null
+<%-- With a title, all names share one graph. --%>
+<table class="${title == null ? graph.classes() : "graph"}" data-unit="${graph.unit()}">
+  <caption>${title == null ? graph.title() : title}</caption>
   <thead><tr><th>Time (UTC)</th>@for(var name : graph.names())<th class="number">@if(graph.isPerName())<a href="${graph.address(name)}">${name}</a>@else${name}@endif</th>@endfor</tr></thead>
   <tbody>
   @for(var point : graph.points())

@@ -11,6 +11,7 @@
     <dl class="facts">
       <div><dt>State</dt><dd>${page.state()}</dd></div>
       <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
+      <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
       <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
       <div><dt>Coordinator</dt><dd>broker ${page.coordinator()}</dd></div>
     </dl>
@@ -37,6 +38,7 @@
         <thead><tr>
           <th><a href="${page.byPartition()}">Partition</a></th>
           <th class="number"><a href="${page.byLag()}">Lag</a></th>
+          <th class="number">Time lag</th>
           <th class="number">Committed</th>
           <th class="number">End</th>
           <th>Client id</th>
@@ -54,6 +56,7 @@
               ${partition.partition()}
             </td>
             <td class="number">${partition.lag()}</td>
+            <td class="number">${partition.timeLag()}</td>
             <td class="number">${partition.committed()}</td>
             <td class="number">${partition.end()}</td>
             <td>${partition.reader()}</td>

@@ -18,25 +18,7 @@
         <a href="${state.address()}" aria-current="${state.isSelected() ? "true" : "false"}">${state.state()}</a> ${state.count()}
       @endfor
     </p>
-    <table>
-      <thead><tr><th>Group</th><th class="number">Lag</th><th class="number">Members</th><th>State</th></tr></thead>
-      <tbody>
-      @for(var group : page.rows().rows())
-        <tr>
-          <td><a href="${group.address()}">${group.id()}</a></td>
-          <td class="number">${group.lag()}</td>
-          <td class="number">${group.members()}</td>
-          <td>
-            @if(group.state().endsWith("Rebalance"))
-              <mark>${group.state()}</mark>
-            @else
-              ${group.state()}
-            @endif
-          </td>
-        </tr>
-      @endfor
-      </tbody>
-    </table>
+    @template.grouptable(rows = page.rows().rows())
     @template.paging(slice = page.rows())
   </section>
 `)

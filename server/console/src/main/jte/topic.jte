@@ -3,7 +3,7 @@
 @param Frame frame
 @param Topic page
 @template.layout(frame = frame, content = @`
-  <section id="live" hx-get="${page.address()}" hx-trigger="every 10s" hx-select="#live" hx-swap="outerHTML">
+  <section id="live" hx-get="${page.address()}" hx-trigger="every 10s" hx-select="#live" hx-select-oob="#tables" hx-swap="outerHTML">
     <h1>${page.name()}</h1>
     <dl class="facts">
       <div><dt>Tolerates</dt><dd>
@@ -26,7 +26,30 @@
         <pre class="command"><code>${page.tolerance().problem().command()}</code></pre>
       </article>
     @endif
-    @template.topiclinks(topic = page.name())
+    <p><a href="/actions?topic=${page.name()}">Produce a message, or change, empty or delete this topic</a></p>
+  </section>
+  <section id="graphs" hx-get="${page.address()}" hx-trigger="every 60s" hx-select="#graphs" hx-swap="outerHTML">
+    <div class="graphs">
+      @if(page.rates().names().isEmpty())
+        <p><small>There is no graph of new messages: the topic was idle in the last 3 hours, or is not among the 20 busiest.</small></p>
+      @else
+        @template.graph(graph = page.rates(), title = "New messages per second")
+      @endif
+      @if(!page.lags().names().isEmpty())
+        @template.graph(graph = page.lags(), title = "Lag of its groups in all their topics, messages")
+      @endif
+    </div>
+  </section>
+  <section id="tables">
+    <h2>Consumer groups</h2>
+    @for(var problem : page.readers().problems())
+      <article class="problem">${problem}</article>
+    @endfor
+    @if(page.readers().rows().isEmpty())
+      <p>No group was found that reads this topic.</p>
+    @else
+      @template.grouptable(rows = page.readers().rows())
+    @endif
     <h2>Partitions</h2>
     <table>
       <thead><tr>

@@ -12,6 +12,7 @@ import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.CoordinatedGroups;
 import io.barnabas.console.groups.GroupLag;
+import io.barnabas.console.history.History;
 import io.barnabas.console.integration.IntegrationPages;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.metrics.MetricsPage;
@@ -119,13 +120,14 @@ public final class ConsoleListener implements HttpListener {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         Templates templates = new Templates();
         ClusterGroups groups =
-                new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor);
+                new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS);
         Map<String, Page> pages = new HashMap<>();
-        pages.putAll(closeLater(new ClusterPages(broker, brokers, offsets, groups, templates))
+        History history = new History();
+        pages.putAll(closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates))
                 .pages());
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
-        pages.putAll(TopicPages.of(broker, brokers, offsets, schemas, templates));
+        pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));

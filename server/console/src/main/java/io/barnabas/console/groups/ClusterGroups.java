@@ -1,6 +1,7 @@
 package io.barnabas.console.groups;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
@@ -51,12 +52,15 @@ public final class ClusterGroups {
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
     private final ToIntFunction<String> partitionOf;
+    private final Time time;
 
     /** @param partitionOf returns the partition of {@code __consumer_offsets} that keeps a group */
-    public ClusterGroups(BrokerClient brokers, Supplier<MetadataImage> metadata, ToIntFunction<String> partitionOf) {
+    public ClusterGroups(
+            BrokerClient brokers, Supplier<MetadataImage> metadata, ToIntFunction<String> partitionOf, Time time) {
         this.brokers = brokers;
         this.metadata = metadata;
         this.partitionOf = partitionOf;
+        this.time = time;
     }
 
     /**
@@ -179,6 +183,16 @@ public final class ClusterGroups {
             }
         });
         return committed;
+    }
+
+    /**
+     * The age of the oldest unread message at each offset, or 0 if there is none. Offsets are missing if their lag is unknown, or
+     * the budget of one call was spent before their turn.
+     *
+     * @param groups the offsets of each group, with their lag
+     */
+    public Map<GroupOffset, Long> timeLagsMs(Collection<List<GroupOffset>> groups) {
+        return new TimeLags(brokers, metadata.get(), time).measure(groups);
     }
 
     private static List<GroupOffset> offsets(OffsetFetchResponseData response, AtomicInteger left) {

@@ -27,8 +27,8 @@ public final class ClusterPages implements AutoCloseable {
             BrokerClient brokers,
             PartitionOffsets offsets,
             ClusterGroups groups,
+            History history,
             Templates templates) {
-        History history = new History();
         Disks disks = new Disks(brokers);
         ReplicaSizes sizes = new ReplicaSizes(brokers, broker.broker().metadataCache()::image);
         TopicSettings settings = new TopicSettings(brokers, broker.brokerId());

@@ -72,6 +72,7 @@ public final class GroupPage implements Page {
             String committed,
             String end,
             String lag,
+            String timeLag,
             String reader,
             String problem) {}
 
@@ -93,6 +94,7 @@ public final class GroupPage implements Page {
             String state,
             String explanation,
             String lag,
+            String timeLag,
             String memberCount,
             List<MemberRow> members,
             Slice<PartitionRow> partitions,
@@ -193,6 +195,8 @@ public final class GroupPage implements Page {
                         .reversed()
                 : Comparator.comparing(position -> position.offset().partition());
         List<Position> sorted = positions.values().stream().sorted(order).toList();
+        List<GroupOffset> counted = counted(sorted.stream());
+        Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(List.of(counted));
         return new Group(
                 id,
                 Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, from),
@@ -201,14 +205,15 @@ public final class GroupPage implements Page {
                 groups.coordinator(id),
                 group.groupState(),
                 explanation(group.groupState()),
-                lag(positions.values().stream()),
+                Lag.of(counted),
+                Lag.time(counted, lagsMs),
                 Format.count(members.size()),
                 members.stream()
                         .limit(MAX_MEMBERS)
                         .map(member -> row(member, positions))
                         .toList(),
                 Slice.of(sorted, from, index -> Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, index))
-                        .map(GroupPage::row),
+                        .map(position -> row(position, lagsMs)),
                 actions && members.isEmpty() ? topics(positions) : List.of(),
                 actions && group.groupState().equals("Empty"));
     }
@@ -233,11 +238,11 @@ public final class GroupPage implements Page {
                 .toList();
     }
 
-    private static String lag(Stream<Position> positions) {
-        return Lag.of(positions
+    private static List<GroupOffset> counted(Stream<Position> positions) {
+        return positions
                 .filter(position -> position.exists() && position.offset().committed() != GroupOffset.UNKNOWN)
                 .map(Position::offset)
-                .toList());
+                .toList();
     }
 
     private static MemberRow row(Member member, Map<TopicPartition, Position> positions) {
@@ -247,10 +252,10 @@ public final class GroupPage implements Page {
                 data.clientHost().startsWith("/") ? data.clientHost().substring(1) : data.clientHost(),
                 data.groupInstanceId() == null ? data.memberId() : data.groupInstanceId(),
                 MemberAssignment.describe(member.partitions()),
-                lag(member.partitions().stream().map(positions::get)));
+                Lag.of(counted(member.partitions().stream().map(positions::get))));
     }
 
-    private static PartitionRow row(Position position) {
+    private static PartitionRow row(Position position, Map<GroupOffset, Long> lagsMs) {
         GroupOffset offset = position.offset();
         return new PartitionRow(
                 offset.partition().topic(),
@@ -259,6 +264,7 @@ public final class GroupPage implements Page {
                 known(offset.committed()),
                 position.end() == null ? "" : Format.count(position.end()),
                 known(offset.lag()),
+                Lag.time(List.of(offset), lagsMs),
                 position.reader(),
                 position.problem());
     }

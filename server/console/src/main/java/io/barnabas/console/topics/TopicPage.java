@@ -9,11 +9,15 @@ import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.cluster.TopicStatistics.Content;
+import io.barnabas.console.history.Graph;
+import io.barnabas.console.history.History;
+import io.barnabas.console.history.Measure;
 import io.barnabas.console.messages.MessagesPage;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.GroupTable;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
@@ -30,15 +34,18 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** One topic: its partitions, its settings, and how many broker failures it tolerates. */
+/** One topic: its partitions, settings, consumer groups and graphs, and how many broker failures it tolerates. */
 public final class TopicPage implements Page {
     static final String PATH = "/topic";
     static final String NAME = "name";
     private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final int GRAPH_MINUTES = 3 * 60;
 
     private final Supplier<MetadataImage> metadata;
     private final TopicStatistics statistics;
     private final TopicSettings settings;
+    private final GroupTable groups;
+    private final History history;
     private final ListenerConfig listeners;
     private final int brokerId;
     private final Templates templates;
@@ -48,12 +55,16 @@ public final class TopicPage implements Page {
             Supplier<MetadataImage> metadata,
             TopicStatistics statistics,
             TopicSettings settings,
+            GroupTable groups,
+            History history,
             ListenerConfig listeners,
             int brokerId,
             Templates templates) {
         this.metadata = metadata;
         this.statistics = statistics;
         this.settings = settings;
+        this.groups = groups;
+        this.history = history;
         this.listeners = listeners;
         this.brokerId = brokerId;
         this.templates = templates;
@@ -86,6 +97,7 @@ public final class TopicPage implements Page {
      * @param address of this page with its parameters
      * @param messages address of the page with the messages
      * @param total all partitions together; null if it is unknown
+     * @param lags of the readers, in all their topics
      * @param settings null if the user may not see them
      */
     public record Topic(
@@ -96,6 +108,9 @@ public final class TopicPage implements Page {
             int replicas,
             FaultTolerance tolerance,
             Total total,
+            GroupTable.Readers readers,
+            Graph rates,
+            Graph lags,
             Slice<PartitionRow> partitions,
             List<SettingRow> settings) {}
 
@@ -119,6 +134,8 @@ public final class TopicPage implements Page {
                 image,
                 minInSync(all),
                 Commands.of(listeners, image.brokers().get(brokerId)));
+        GroupTable.Readers readers = groups.readers(name, user);
+        List<String> ids = readers.rows().stream().map(GroupTable.Row::id).toList();
         Topic page = new Topic(
                 Address.of(PATH, NAME, name, Slice.FROM, request.parameter(Slice.FROM)),
                 Address.of(MessagesPage.PATH, MessagesPage.TOPIC, name),
@@ -130,6 +147,9 @@ public final class TopicPage implements Page {
                         .reduce(Content::plus)
                         .map(TopicPage::total)
                         .orElse(null),
+                readers,
+                history.graph(Measure.TOPIC_MESSAGES, GRAPH_MINUTES, name::equals),
+                history.graph(Measure.GROUP_LAG, GRAPH_MINUTES, ids::contains),
                 partitions(request, topic, contents),
                 all == null ? null : changed(all));
         return templates.render("topic", new Frame(name, Section.TOPICS, user, brokerId), page);

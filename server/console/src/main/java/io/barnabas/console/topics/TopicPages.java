@@ -5,9 +5,12 @@ import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
+import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.history.History;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.MessageSearch;
 import io.barnabas.console.messages.MessagesPage;
+import io.barnabas.console.page.GroupTable;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
@@ -26,6 +29,8 @@ public final class TopicPages {
             BrokerView broker,
             BrokerClient brokers,
             PartitionOffsets offsets,
+            ClusterGroups groups,
+            History history,
             SchemaDecoder schemas,
             Templates templates) {
         int id = broker.brokerId();
@@ -38,7 +43,15 @@ public final class TopicPages {
                 Section.TOPICS.path(),
                 new TopicsPage(metadata, statistics, sizes, id, templates),
                 TopicPage.PATH,
-                new TopicPage(metadata, statistics, settings, broker.config().listeners(), id, templates),
+                new TopicPage(
+                        metadata,
+                        statistics,
+                        settings,
+                        new GroupTable(groups, offsets),
+                        history,
+                        broker.config().listeners(),
+                        id,
+                        templates),
                 MessagesPage.PATH,
                 new MessagesPage(
                         search,

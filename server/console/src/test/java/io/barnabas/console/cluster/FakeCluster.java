@@ -1,6 +1,7 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
@@ -8,6 +9,10 @@ import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
+import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
@@ -28,6 +33,9 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.MessageWriter;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
@@ -54,10 +62,11 @@ import java.util.function.IntFunction;
 public final class FakeCluster implements IntFunction<BrokerLink> {
     private static final long EARLIEST = -2;
 
+    public final ManualTime time = new ManualTime();
     public final MetadataCache metadata = new MetadataCache();
     public final BrokerClient brokers = new BrokerClient(this);
     public final PartitionOffsets offsets = new PartitionOffsets(brokers, metadata::image);
-    public final ClusterGroups groups = new ClusterGroups(brokers, metadata::image, this::partitionOf);
+    public final ClusterGroups groups = new ClusterGroups(brokers, metadata::image, this::partitionOf, time);
     /** Brokers that never answer. */
     public final Set<Integer> silent = new HashSet<>();
     /** The first offset and the end of partitions. */
@@ -202,8 +211,21 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
             return committed(fetch.groupId());
         } else if (request instanceof ListOffsetsRequestData list) {
             return offsets(brokerId, list);
+        } else if (request instanceof FetchRequestData fetch) {
+            return message(fetch.topics().get(0).partitions().get(0).fetchOffset());
         }
         throw new AssertionError("No answer for " + request);
+    }
+
+    /** All messages were written at the time 0. */
+    private static FetchResponseData message(long offset) {
+        MemoryRecords batch = new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(offset)
+                .append(0, null, new byte[1])
+                .build();
+        return new FetchResponseData()
+                .setResponses(List.of(
+                        new FetchableTopicResponse().setPartitions(List.of(new PartitionData().setRecords(batch)))));
     }
 
     private boolean coordinates(int brokerId, Group group) {

@@ -9,11 +9,13 @@ import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMembe
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.page.GroupTable.Readers;
 import io.barnabas.http.Response;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,7 @@ class GroupPagesTest {
 
     @BeforeEach
     void write() {
+        cluster.time.pass(42, TimeUnit.SECONDS);
         cluster.logs.put(READ, new long[] {0, 100});
         cluster.logs.put(BEHIND, new long[] {1_500, 3_500});
         cluster.logs.put(SECRET, new long[] {0, 1_000_000});
@@ -59,7 +62,40 @@ class GroupPagesTest {
         denied.add("DESCRIBE TOPIC salaries");
         String page = Html.visible(groups.show(Html.request(), user));
         assertTrue(page.contains("All 2 Empty 1 Stable 1"), page);
-        assertTrue(page.contains("billing 2,500 1 Stable"), page);
+        assertTrue(page.contains("billing 2,500 42 s 1 Stable"), page);
+    }
+
+    @Test
+    void shouldShowALowerLimitIfALeaderDoesNotAnswer() {
+        cluster.silent.add(2);
+        String page = Html.visible(groups.show(Html.request(), user));
+        assertTrue(page.contains("billing at least 1,000,000 at least 42 s 1 Stable"), page);
+    }
+
+    @Test
+    void shouldFindTheGroupsThatReadATopic() {
+        cluster.group("payroll", 1, Map.of(SECRET, 0L))
+                .group("auditors", 1, Map.of(READ, 0L))
+                .group("new", 1, Map.of(), new DescribedGroupMember().setMemberAssignment(ASSIGNMENT));
+        denied.add("DESCRIBE GROUP auditors");
+        Readers readers = new GroupTable(cluster.groups, cluster.offsets).readers("orders", user);
+        assertEquals(
+                List.of("billing", "new"),
+                readers.rows().stream().map(GroupTable.Row::id).toList());
+        assertEquals("2,500", readers.rows().get(0).lag());
+        assertEquals(List.of(), readers.problems());
+    }
+
+    @Test
+    void shouldAskALimitedNumberOfGroupsForATopic() {
+        for (int i = 0; i < GroupTable.MAX_ASKED; i++) {
+            cluster.group("group-" + i, 0, Map.of());
+        }
+        assertEquals(
+                List.of("Some groups can be missing, because only 500 of 502 were searched."),
+                new GroupTable(cluster.groups, cluster.offsets)
+                        .readers("orders", user)
+                        .problems());
     }
 
     @Test
@@ -97,11 +133,15 @@ class GroupPagesTest {
     void shouldShowTheProgressInEachPartition() {
         denied.add("DESCRIBE TOPIC salaries");
         String page = Html.visible(group.show(Html.request("name", "billing"), user));
-        assertTrue(page.contains("State Stable Lag 2,500 messages Members 1 Coordinator broker 1"), page);
+        assertTrue(
+                page.contains(
+                        "State Stable Lag 2,500 messages Time lag 42 s oldest unread message Members 1 Coordinator broker 1"),
+                page);
         assertTrue(page.contains("0 orders 0 10.0.0.7"), page);
         assertTrue(page.contains("gone 0 5 deleted"), page);
-        assertTrue(page.contains("orders 0 0 100 100 &lt;script&gt;"), page);
-        assertTrue(page.contains("orders 1 2,500 1,000 3,500 500 messages deleted before the group read them"), page);
+        assertTrue(page.contains("orders 0 0 0 s 100 100 &lt;script&gt;"), page);
+        assertTrue(
+                page.contains("orders 1 2,500 42 s 1,000 3,500 500 messages deleted before the group read them"), page);
         assertFalse(page.contains("salaries"), page);
         String html = Html.of(group.show(Html.request("name", "billing"), user));
         assertTrue(html.contains("/topic?name=orders") && !html.contains("/topic?name=gone"), html);
@@ -112,7 +152,7 @@ class GroupPagesTest {
         String page = Html.visible(group.show(Html.request("name", "billing", "sort", "lag"), user));
         assertTrue(
                 page.indexOf("salaries 0") < page.indexOf("orders 1 2,500")
-                        && page.indexOf("orders 1 2,500") < page.indexOf("orders 0 0 100"),
+                        && page.indexOf("orders 1 2,500") < page.indexOf("orders 0 0 0 s 100"),
                 page);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
@@ -22,6 +23,9 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
+import io.barnabas.console.history.FakeHistory;
+import io.barnabas.console.history.Measure;
+import io.barnabas.console.page.GroupTable;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import io.barnabas.server.config.ConfigSource;
@@ -84,6 +88,10 @@ class TopicPagesTest {
                 cluster.metadata::image,
                 statistics,
                 new TopicSettings(cluster.brokers, 1),
+                new GroupTable(cluster.groups, cluster.offsets),
+                FakeHistory.of(Map.of(
+                        Measure.TOPIC_MESSAGES, Map.of("orders", 51.0, "salaries", 52.0),
+                        Measure.GROUP_LAG, Map.of("billing", 61.0, "payroll", 62.0))),
                 KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181", "listeners", "PLAINTEXT://:9092"))
                         .listeners(),
                 1,
@@ -139,7 +147,22 @@ class TopicPagesTest {
         String list = list(user);
         assertTrue(list.contains("orders") && !list.contains("secrets"), list);
         assertEquals(404, page().show(Html.request("name", "secrets"), user).status());
-        assertFalse(topic(user, "orders").contains("Settings"));
+        assertFalse(
+                Html.visible(page().show(Html.request("name", "orders"), user)).contains("Settings"));
+    }
+
+    @Test
+    void shouldShowTheGroupsAndGraphsOfOneTopic() {
+        cluster.topic("__consumer_offsets", List.of(1))
+                .topic("orders", List.of(1))
+                .topic("salaries", List.of(1));
+        cluster.group("billing", 0, Map.of(new TopicPartition("orders", 0), 0L));
+        cluster.group("payroll", 0, Map.of(new TopicPartition("salaries", 0), 0L));
+        answerSettings();
+        String page = Html.visible(page().show(Html.request("name", "orders"), ADMIN));
+        assertTrue(page.contains("billing 0 0 s 0 Empty"), page);
+        assertTrue(page.contains("orders 00:00 51") && page.contains("billing 00:00 61"), page);
+        assertFalse(page.contains("payroll") || page.contains("salaries"), page);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -69,6 +70,16 @@ class GroupLagIT {
                             "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 3",
                             "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 4"),
                     lags());
+            Await.until(
+                    "the console shows the age in both partitions",
+                    LIMIT,
+                    () -> page("/group?name=billing").matches(".* orders 0 3 3 days 7 10 .*orders 1 4 5 days 6 10 .*"),
+                    cluster::state);
+            Await.until(
+                    "the topic shows its group",
+                    LIMIT,
+                    () -> page("/topic?name=orders").contains(" billing 7 5 days 0 Empty "),
+                    cluster::state);
         }
     }
 
@@ -76,10 +87,22 @@ class GroupLagIT {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrap), new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                producer.send(new ProducerRecord<>("orders", 0, null, "a"));
-                producer.send(new ProducerRecord<>("orders", 1, null, "b"));
+                producer.send(new ProducerRecord<>("orders", 0, daysAgo(3), null, "a"));
+                producer.send(new ProducerRecord<>("orders", 1, daysAgo(5), null, "b"));
             }
         }
+    }
+
+    private static long daysAgo(int days) {
+        return Instant.now().minus(Duration.ofDays(days).plusHours(1)).toEpochMilli();
+    }
+
+    /** The text of a page of the console. */
+    private String page(String path) throws Exception {
+        URI address = URI.create("http://127.0.0.1:" + httpPort + path);
+        return http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                .body()
+                .replaceAll("(?:<[^>]*>|\\s)++", " ");
     }
 
     private List<String> lags() throws Exception {

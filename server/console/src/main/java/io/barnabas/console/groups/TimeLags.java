@@ -1,0 +1,178 @@
+package io.barnabas.console.groups;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchRequestData.FetchPartition;
+import io.barnabas.common.message.FetchRequestData.FetchTopic;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
+import io.barnabas.common.message.FetchResponseData.PartitionData;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.server.metadata.MetadataImage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Measures the lag of groups as a time: the age of the first batch with messages that a group has not read. It reads only the
+ * headers of batches, so nothing is unpacked. An object has the budget of one page, and is used once.
+ */
+final class TimeLags {
+    static final int MAX_FETCHES = 500;
+    static final int MAX_BYTES = 8 << 20;
+    private static final long MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Room for some markers of transactions. A broker sends the first batch even if it is larger. */
+    private static final int FETCH_BYTES = 4 << 10;
+    /** The last version that addresses topics by name. */
+    private static final int MAX_VERSION = 12;
+
+    private static final int CONSUMER = -1;
+    private static final byte READ_UNCOMMITTED = 0;
+    private static final byte READ_COMMITTED = 1;
+
+    private final BrokerClient brokers;
+    private final MetadataImage metadata;
+    private final Time time;
+    private final long startNs;
+    private int fetches;
+    private long bytes;
+
+    /**
+     * The result of a fetch.
+     *
+     * @param timestamp of its first batch with messages; null if it has none
+     * @param next the offset after the batches that were skipped
+     */
+    private record Part(Long timestamp, long next, int bytes) {}
+
+    TimeLags(BrokerClient brokers, MetadataImage metadata, Time time) {
+        this.brokers = brokers;
+        this.metadata = metadata;
+        this.time = time;
+        this.startNs = time.nanoseconds();
+    }
+
+    /** See {@link ClusterGroups#timeLagsMs}. */
+    Map<GroupOffset, Long> measure(Collection<List<GroupOffset>> groups) {
+        Map<GroupOffset, Long> lagsMs = new HashMap<>();
+        groups.stream()
+                .flatMap(List::stream)
+                .filter(offset -> offset.lag() == 0)
+                .forEach(offset -> lagsMs.put(offset, 0L));
+        List<GroupOffset> behind = inTurns(groups);
+        Map<TopicPartition, Long> starts = new PartitionOffsets(brokers, () -> metadata)
+                .find(behind.stream().map(GroupOffset::partition).distinct().toList(), PartitionOffsets.EARLIEST);
+        for (GroupOffset offset : behind) {
+            Long start = starts.get(offset.partition());
+            if (start != null) {
+                // No entry is made for null.
+                lagsMs.computeIfAbsent(
+                        offset,
+                        unknown -> ageMs(
+                                offset.partition(),
+                                Math.max(start, offset.committed()),
+                                offset.committed() + offset.lag()));
+            }
+        }
+        return lagsMs;
+    }
+
+    /** The largest lag of each group, then the second largest, and so on. One group must not use the budget of all. */
+    private static List<GroupOffset> inTurns(Collection<List<GroupOffset>> groups) {
+        List<List<GroupOffset>> sorted = groups.stream()
+                .map(group -> group.stream()
+                        .filter(offset -> offset.lag() > 0)
+                        .sorted(Comparator.comparingLong(GroupOffset::lag).reversed())
+                        .toList())
+                .toList();
+        List<GroupOffset> order = new ArrayList<>();
+        for (int turn = 0; turn < MAX_FETCHES && order.size() < MAX_FETCHES; turn++) {
+            for (List<GroupOffset> group : sorted) {
+                if (turn < group.size()) {
+                    order.add(group.get(turn));
+                }
+            }
+        }
+        return order;
+    }
+
+    /** 0 if there is no message between the offsets, and null if the age is unknown. */
+    private Long ageMs(TopicPartition tp, long from, long end) {
+        long position = from;
+        // Only this level names the aborted transactions.
+        byte isolation = READ_COMMITTED;
+        while (position < end) {
+            Part part = fetch(tp, position, isolation);
+            if (part == null) {
+                return null;
+            } else if (part.timestamp() != null) {
+                return part.timestamp() == RecordBatch.NO_TIMESTAMP
+                        ? null
+                        : Math.max(0, time.milliseconds() - part.timestamp());
+            } else if (part.next() > position) {
+                position = part.next();
+            } else if (isolation == READ_COMMITTED) {
+                // An open transaction hides the rest. Its messages wait, too.
+                isolation = READ_UNCOMMITTED;
+            } else {
+                break;
+            }
+        }
+        return 0L;
+    }
+
+    /** Null if the budget is spent, or the leader does not answer. */
+    private Part fetch(TopicPartition tp, long position, byte isolation) {
+        if (++fetches > MAX_FETCHES || bytes >= MAX_BYTES || time.nanoseconds() - startNs >= MAX_NS) {
+            return null;
+        }
+        FetchRequestData request = new FetchRequestData()
+                .setReplicaId(CONSUMER)
+                .setIsolationLevel(isolation)
+                .setTopics(List.of(new FetchTopic()
+                        .setTopic(tp.topic())
+                        .setPartitions(List.of(new FetchPartition()
+                                .setPartition(tp.partition())
+                                .setFetchOffset(position)
+                                .setPartitionMaxBytes(FETCH_BYTES)))));
+        int leader = metadata.partition(tp.topic(), tp.partition()).leader();
+        Part part = BrokerClient.await(
+                brokers.send(leader, request, MAX_VERSION, (FetchResponseData response) -> response.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(data -> data.errorCode() == Errors.NONE.code())
+                        .map(data -> read(data, position))
+                        .findFirst()
+                        .orElse(null)));
+        bytes += part == null ? 0 : part.bytes();
+        return part;
+    }
+
+    /** Skips what no consumer gets: markers, aborted transactions, and batches that compaction has emptied. */
+    private static Part read(PartitionData data, long position) {
+        MemoryRecords records = data.records() instanceof MemoryRecords received ? received : MemoryRecords.EMPTY;
+        List<AbortedTransaction> aborted =
+                new ArrayList<>(data.abortedTransactions() == null ? List.of() : data.abortedTransactions());
+        long next = position;
+        for (RecordBatch batch : records.batches()) {
+            Predicate<AbortedTransaction> hasBatch = transaction ->
+                    transaction.producerId() == batch.producerId() && transaction.firstOffset() <= batch.lastOffset();
+            if (batch.isControlBatch()) {
+                aborted.removeIf(hasBatch);
+            } else if (batch.count() != 0 && aborted.stream().noneMatch(hasBatch)) {
+                return new Part(batch.maxTimestamp(), next, records.sizeInBytes());
+            }
+            next = batch.nextOffset();
+        }
+        return new Part(null, next, records.sizeInBytes());
+    }
+}

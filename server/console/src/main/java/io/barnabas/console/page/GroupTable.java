@@ -1,0 +1,141 @@
+package io.barnabas.console.page;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
+import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
+import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupOffset;
+import io.barnabas.console.groups.MemberAssignment;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Makes the rows of a table of consumer groups, with their members and lag. */
+public final class GroupTable {
+    /** No request finds the groups of a topic, so each group is asked. */
+    static final int MAX_ASKED = 500;
+
+    private final ClusterGroups groups;
+    private final PartitionOffsets offsets;
+
+    /** A group. Members and lags are empty if they are unknown, or the user may not see them. */
+    public record Row(String id, String address, String state, String members, String lag, String timeLag) {}
+
+    /**
+     * The groups that read a topic.
+     *
+     * @param rows with their lag in this topic
+     * @param problems why groups can be missing, one sentence each
+     */
+    public record Readers(List<Row> rows, List<String> problems) {}
+
+    public GroupTable(ClusterGroups groups, PartitionOffsets offsets) {
+        this.groups = groups;
+        this.offsets = offsets;
+    }
+
+    /** One row for each group, with its lag in the topics that the user may describe. */
+    List<Row> rows(List<ListedGroup> listed, User user) {
+        Map<String, DescribedGroup> described = groups.describe(ids(visible(listed, user)));
+        return rows(listed, described, committed(described.keySet(), user::maySeeTopic));
+    }
+
+    /** The groups that the user may describe, and that have offsets in the topic or a member that consumes it. */
+    public Readers readers(String topic, User user) {
+        ClusterGroups.Listing listing = groups.list();
+        List<ListedGroup> visible = visible(listing.groups(), user);
+        List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_ASKED));
+        Map<String, DescribedGroup> described = groups.describe(ids(asked));
+        Map<String, List<GroupOffset>> committed = committed(described.keySet(), topic::equals);
+        List<ListedGroup> readers = asked.stream()
+                .filter(group -> committed.containsKey(group.groupId()))
+                .filter(group ->
+                        !committed.get(group.groupId()).isEmpty() || consumes(described.get(group.groupId()), topic))
+                .toList();
+        List<String> problems = problems(listing);
+        if (committed.size() < visible.size()) {
+            problems.add("Some groups can be missing, because only " + Format.count(committed.size()) + " of "
+                    + Format.count(visible.size()) + " were searched.");
+        }
+        return new Readers(rows(readers, described, committed), problems);
+    }
+
+    private static List<ListedGroup> visible(List<ListedGroup> listed, User user) {
+        return listed.stream()
+                .filter(group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
+                .toList();
+    }
+
+    private static List<String> ids(List<ListedGroup> listed) {
+        return listed.stream().map(ListedGroup::groupId).toList();
+    }
+
+    private static boolean consumes(DescribedGroup group, String topic) {
+        return group.members().stream()
+                .flatMap(member -> MemberAssignment.read(member.memberAssignment()).stream())
+                .anyMatch(tp -> tp.topic().equals(topic));
+    }
+
+    /** The offsets of groups with their lag, in the topics that exist and count. */
+    private Map<String, List<GroupOffset>> committed(Set<String> ids, Predicate<String> counts) {
+        Map<String, Boolean> topics = new HashMap<>();
+        Map<String, List<GroupOffset>> committed = groups.committed(ids);
+        committed.replaceAll((id, all) -> all.stream()
+                .filter(offset -> groups.exists(offset.partition())
+                        && topics.computeIfAbsent(offset.partition().topic(), counts::test))
+                .toList());
+        Set<TopicPartition> partitions = new HashSet<>();
+        committed.values().forEach(all -> all.forEach(offset -> partitions.add(offset.partition())));
+        Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
+        committed.replaceAll((id, all) -> all.stream()
+                .map(offset -> offset.withEnd(ends.get(offset.partition())))
+                .toList());
+        return committed;
+    }
+
+    private List<Row> rows(
+            List<ListedGroup> listed, Map<String, DescribedGroup> described, Map<String, List<GroupOffset>> committed) {
+        Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(committed.values());
+        List<Row> rows = new ArrayList<>();
+        for (ListedGroup group : listed) {
+            DescribedGroup now = described.get(group.groupId());
+            List<GroupOffset> read = committed.get(group.groupId());
+            rows.add(new Row(
+                    group.groupId(),
+                    GroupPage.address(group.groupId()),
+                    now == null ? group.groupState() : now.groupState(),
+                    now == null ? "" : Format.count(now.members().size()),
+                    read == null ? "" : Lag.of(read),
+                    read == null ? "" : Lag.time(read, lagsMs)));
+        }
+        return rows;
+    }
+
+    /** Why groups are missing in a list, one sentence each. */
+    static List<String> problems(ClusterGroups.Listing listing) {
+        List<String> problems = new ArrayList<>();
+        if (!listing.silentBrokers().isEmpty()) {
+            problems.add("Some groups are missing, because these brokers do not answer or still load their groups: "
+                    + numbers(listing.silentBrokers()) + ".");
+        }
+        if (!listing.stoppedBrokers().isEmpty()) {
+            problems.add("Some groups are missing, because only stopped brokers have them. Start one or more of these"
+                    + " brokers: " + numbers(listing.stoppedBrokers()) + ".");
+        }
+        return problems;
+    }
+
+    private static String numbers(Collection<Integer> brokers) {
+        return brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,23 @@
+@import io.barnabas.console.page.GroupTable.Row
+@import java.util.List
+@param List<Row> rows
+<table>
+  <thead><tr><th>Group</th><th class="number">Lag</th><th class="number">Time lag</th><th class="number">Members</th><th>State</th></tr></thead>
+  <tbody>
+  @for(var group : rows)
+    <tr>
+      <td><a href="${group.address()}">${group.id()}</a></td>
+      <td class="number">${group.lag()}</td>
+      <td class="number">${group.timeLag()}</td>
+      <td class="number">${group.members()}</td>
+      <td>
+        @if(group.state().endsWith("Rebalance"))
+          <mark>${group.state()}</mark>
+        @else
+          ${group.state()}
+        @endif
+      </td>
+    </tr>
+  @endfor
+  </tbody>
+</table>
