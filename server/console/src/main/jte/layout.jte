@@ -1,4 +1,5 @@
 @import gg.jte.Content
+@import io.barnabas.common.AppInfo
 @import io.barnabas.console.page.Frame
 @import io.barnabas.server.security.KafkaPrincipal
 @param Frame frame
@@ -10,7 +11,7 @@
   <meta name="viewport" content="width=device-width, initial-scale=1">
   <meta name="color-scheme" content="light dark">
   <meta name="htmx-config" content='{"includeIndicatorStyles": false, "allowEval": false}'>
-  <title>${frame.title()} - Kafka</title>
+  <title>${frame.title()} - ${frame.cluster()}</title>
   <link rel="icon" href="/assets/icon.svg">
   <link rel="stylesheet" href="/assets/pico.classless.min.css">
   <link rel="stylesheet" href="/assets/uPlot.min.css">
@@ -27,7 +28,7 @@
         <li><a href="${section.path()}" aria-current="${section == frame.section() ? "page" : "false"}">${section.title()}</a></li>
       @endfor
     </ul>
-    <small>Broker ${frame.brokerId()}@if(!frame.user().principal().equals(KafkaPrincipal.ANONYMOUS)), user ${frame.user().principal().name()}@endif</small>
+    <small><strong>${frame.cluster()}</strong> Barnabas ${AppInfo.barnabasVersion()}, <span>broker ${frame.brokerId()}@if(!frame.user().principal().equals(KafkaPrincipal.ANONYMOUS)), user ${frame.user().principal().name()}@endif</span></small>
   </nav>
   <p id="stale" role="status" hidden>This broker does not answer. The page shows what was known before.</p>
 </header>

@@ -15,12 +15,14 @@ import java.util.function.Supplier;
  * The parts of a running broker that its {@link HttpListener} reads.
  *
  * @param brokerId this broker
+ * @param clusterId the cluster that it belongs to
  * @param logDirs its log directories
  * @param isReady whether it is registered in ZooKeeper and serves clients
  * @param slowRequests the last ones, beginning with the newest
  */
 public record BrokerView(
         int brokerId,
+        String clusterId,
         KafkaConfig config,
         Broker broker,
         Metrics metrics,

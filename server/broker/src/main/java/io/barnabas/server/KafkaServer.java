@@ -213,12 +213,13 @@ public final class KafkaServer {
         started = broker;
         broker.features().awaitLoaded(config.zooKeeper().connectionTimeoutMs());
         socketServer.enableRequestProcessing();
-        monitoring.start(view(brokerId, security), clusterId, socketServer, threads.scheduler());
+        monitoring.start(view(brokerId, clusterId, security), clusterId, socketServer, threads.scheduler());
     }
 
-    private BrokerView view(int brokerId, BrokerSecurity security) {
+    private BrokerView view(int brokerId, String clusterId, BrokerSecurity security) {
         return new BrokerView(
                 brokerId,
+                clusterId,
                 config,
                 broker,
                 monitoring.metrics(),

@@ -118,7 +118,8 @@ public final class ConsoleListener implements HttpListener {
 
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
-        Templates templates = new Templates();
+        String name = broker.config().getString(BarnabasConfigs.CLUSTER_NAME);
+        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name);
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS);

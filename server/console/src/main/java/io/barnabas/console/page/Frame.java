@@ -9,5 +9,14 @@ import io.barnabas.console.access.User;
  * @param section the entry of the navigation that the page belongs to
  * @param user the user who views the page
  * @param brokerId the broker that has made it
+ * @param cluster its name or id, which {@link Templates} adds
  */
-public record Frame(String title, Section section, User user, int brokerId) {}
+public record Frame(String title, Section section, User user, int brokerId, String cluster) {
+    public Frame(String title, Section section, User user, int brokerId) {
+        this(title, section, user, brokerId, "");
+    }
+
+    Frame in(String name) {
+        return new Frame(title, section, user, brokerId, name);
+    }
+}

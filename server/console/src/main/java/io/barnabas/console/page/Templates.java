@@ -26,6 +26,17 @@ public final class Templates {
 
     private final TemplateEngine engine =
             TemplateEngine.createPrecompiled(null, ContentType.Html, null, "io.barnabas.console.templates");
+    private final String cluster;
+
+    /** For a cluster without a name. */
+    public Templates() {
+        this("");
+    }
+
+    /** @param cluster its name or id, which every page shows */
+    public Templates(String cluster) {
+        this.cluster = cluster;
+    }
 
     /**
      * Renders a page.
@@ -35,7 +46,7 @@ public final class Templates {
      */
     public Response render(String template, Frame frame, Object page) {
         StringOutput html = new StringOutput();
-        engine.render(template + ".jte", Map.of("frame", frame, "page", page), html);
+        engine.render(template + ".jte", Map.of("frame", frame.in(cluster), "page", page), html);
         byte[] bytes = html.toString().getBytes(StandardCharsets.UTF_8);
         ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.AppInfo;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.console.access.FakeUser;
@@ -96,6 +97,14 @@ class GroupPagesTest {
                 new GroupTable(cluster.groups, cluster.offsets)
                         .readers("orders", user)
                         .problems());
+    }
+
+    @Test
+    void shouldNameTheClusterAndTheVersion() {
+        GroupsPage named = new GroupsPage(cluster.groups, cluster.offsets, 1, new Templates("shop & co"));
+        String html = Html.of(named.show(Html.request(), user));
+        assertTrue(html.contains("<title>Consumer groups - shop &amp; co</title>"), html);
+        assertTrue(html.contains("<strong>shop &amp; co</strong> Barnabas " + AppInfo.barnabasVersion()), html);
     }
 
     @Test

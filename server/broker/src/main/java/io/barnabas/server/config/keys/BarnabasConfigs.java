@@ -29,6 +29,7 @@ public final class BarnabasConfigs {
     public static final String HTTP_LISTENER = "barnabas.http.listener";
     public static final String HTTP_ACTIONS = "barnabas.http.actions";
     public static final String CONNECT_URL = "barnabas.connect.url";
+    public static final String CLUSTER_NAME = "barnabas.cluster.name";
 
     public static final ConfigDef DEF = ConfigDef.of(List.of(
             bool(
@@ -93,6 +94,11 @@ public final class BarnabasConfigs {
                     "",
                     LOW,
                     "Address of Kafka Connect, whose connectors the web console lists: http://host:port."),
+            string(
+                    CLUSTER_NAME,
+                    "",
+                    LOW,
+                    "Name of the cluster on the pages of the web console. They show its id if this is empty."),
             bool(
                     HTTP_ACTIONS,
                     false,
