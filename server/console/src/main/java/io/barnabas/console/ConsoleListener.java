@@ -24,6 +24,7 @@ import io.barnabas.console.page.Page;
 import io.barnabas.console.page.PageThreads;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.console.settings.SettingsPages;
 import io.barnabas.console.topics.TopicPages;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.HttpLimits;
@@ -36,6 +37,7 @@ import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.network.PeerLogger;
+import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -130,6 +132,8 @@ public final class ConsoleListener implements HttpListener {
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
         pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
+        Authorizer authorizer = broker.broker().handlers().authorizer();
+        pages.putAll(new SettingsPages(brokers, metadata, authorizer, broker.brokerId(), templates).pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
         pages.put(

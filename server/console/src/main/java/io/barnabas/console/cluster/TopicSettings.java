@@ -3,13 +3,15 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.server.config.ConfigSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks this broker for the settings of topics. Thread-safe. */
+/** Asks for the settings of topics, and for those of brokers, which contain their defaults. Thread-safe. */
 public final class TopicSettings {
     private static final int MAX_VERSION = 1;
     private static final byte TOPIC = 2;
+    private static final byte BROKER = 4;
 
     private final BrokerClient brokers;
     private final int brokerId;
@@ -24,18 +26,37 @@ public final class TopicSettings {
      * A setting.
      *
      * @param value null if it is secret
-     * @param source where it was set, as the id of a {@link io.barnabas.server.config.ConfigSource}
+     * @param source where it was set, as the id of a {@link ConfigSource}
      */
-    public record Setting(String name, String value, byte source) {}
+    public record Setting(String name, String value, byte source) {
+        /** The source for people. */
+        public String setFor() {
+            if (source == ConfigSource.DYNAMIC_TOPIC_CONFIG.id()) {
+                return "this topic";
+            } else if (source == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG.id()) {
+                return "all brokers";
+            }
+            return source == ConfigSource.DYNAMIC_BROKER_CONFIG.id() ? "this broker" : "the file of this broker";
+        }
+    }
+
+    /** Asks any broker for all its own settings. The result is empty if there is no answer. It does not fail. */
+    public CompletableFuture<List<Setting>> askBroker(int id) {
+        return ask(id, BROKER, Integer.toString(id));
+    }
 
     /** Asks for all settings of a topic. The result is empty if there is no answer. It does not fail. */
     public CompletableFuture<List<Setting>> ask(String topic) {
+        return ask(brokerId, TOPIC, topic);
+    }
+
+    private CompletableFuture<List<Setting>> ask(int broker, byte type, String name) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData()
                 .setResources(List.of(new DescribeConfigsResource()
-                        .setResourceType(TOPIC)
-                        .setResourceName(topic)
+                        .setResourceType(type)
+                        .setResourceName(name)
                         .setConfigurationKeys(null)));
-        return brokers.send(brokerId, request, MAX_VERSION, TopicSettings::read).exceptionally(failure -> List.of());
+        return brokers.send(broker, request, MAX_VERSION, TopicSettings::read).exceptionally(failure -> List.of());
     }
 
     private static List<Setting> read(DescribeConfigsResponseData response) {

@@ -7,6 +7,7 @@ public enum Section {
     GROUPS("Consumer groups", "/groups"),
     GRAPHS("Graphs", "/graphs"),
     BROKERS("Brokers", "/brokers"),
+    SETTINGS("Settings", "/settings"),
     SCHEMAS("Schemas", "/schemas"),
     CONNECTORS("Connectors", "/connectors"),
     ACTIONS("Actions", "/actions");

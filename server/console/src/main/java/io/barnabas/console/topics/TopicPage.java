@@ -214,19 +214,8 @@ public final class TopicPage implements Page {
         return settings.stream()
                 .filter(setting -> setting.source() != ConfigSource.DEFAULT_CONFIG.id())
                 .map(setting -> new SettingRow(
-                        setting.name(),
-                        setting.value() == null ? "(secret)" : setting.value(),
-                        source(setting.source())))
+                        setting.name(), setting.value() == null ? "(secret)" : setting.value(), setting.setFor()))
                 .toList();
-    }
-
-    private static String source(byte id) {
-        if (id == ConfigSource.DYNAMIC_TOPIC_CONFIG.id()) {
-            return "this topic";
-        } else if (id == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG.id()) {
-            return "all brokers";
-        }
-        return id == ConfigSource.DYNAMIC_BROKER_CONFIG.id() ? "this broker" : "the file of this broker";
     }
 
     /** The replication factor. A reassignment can give partitions different ones, so this is the lowest. */

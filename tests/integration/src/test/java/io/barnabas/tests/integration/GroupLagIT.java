@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -80,6 +81,8 @@ class GroupLagIT {
                     LIMIT,
                     () -> page("/topic?name=orders").contains(" billing 7 5 days 0 Empty "),
                     cluster::state);
+            String apache = page("/settings?broker=2");
+            assertTrue(apache.contains(" broker.id 2 the file of this broker "), apache);
         }
     }
 

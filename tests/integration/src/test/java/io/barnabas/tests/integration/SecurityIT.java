@@ -94,6 +94,7 @@ class SecurityIT {
                         + TestSecurity.jaas("PLAIN", "bob", "user_bob=bob-secret"),
                 "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
                 "super.users=User:ANONYMOUS",
+                "barnabas.cluster.name=shop",
                 "barnabas.http.listener=SSL://127.0.0.1:" + HTTP));
         cluster.startBroker(settings.toArray(String[]::new));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
@@ -224,6 +225,21 @@ class SecurityIT {
         assertTrue(metrics.body().contains("\nkafka_certificate_expiry_timestamp_seconds{listener=\"SASL_SSL\""));
         assertEquals(403, get("/metrics", security.tlsClient()).statusCode());
         assertEquals(200, get("/ready", security.tlsClient()).statusCode());
+    }
+
+    @Test
+    void shouldShowAclsButNoSettingsToAClientThatMayOnlyDescribeTheCluster() throws Exception {
+        cluster.broker().awaitLine("The console is at", LIMIT);
+
+        String acls = get("/acls", security.certifiedClient()).body();
+
+        assertTrue(acls.contains("<td>Topic orders</td><td>User:alice</td><td>Allow All</td>"), acls);
+        assertTrue(acls.contains("<strong>shop</strong>"), acls);
+        assertEquals(403, get("/settings", security.certifiedClient()).statusCode());
+        assertEquals(403, get("/quotas", security.certifiedClient()).statusCode());
+        assertEquals(
+                "A client certificate is required.",
+                get("/acls", security.tlsClient()).body().strip());
     }
 
     private static HttpResponse<String> get(String path, Map<String, String> client) throws Exception {
