@@ -9,18 +9,24 @@
     <h1>Brokers</h1>
     <table>
       <thead><tr>
-        <th>Broker</th><th>Address</th><th>Disks</th>
-        <th class="number">Leads</th><th class="number">Replicas</th><th class="number">Not in sync</th><th>Details</th>
+        <th>Broker</th><th class="number">Leads</th><th class="number">Replicas</th><th class="number">Not in sync</th>
+        <th>Address</th><th>Disks</th><th>Details</th>
       </tr></thead>
       <tbody>
       @for(var broker : page.brokers())
         <tr>
-          <td><strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif</td>
+          <td>
+            <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif
+            @if(!broker.isRunning())
+              <mark class="bad">not running</mark>
+            @endif
+          </td>
+          <td class="number">${Format.count(broker.load().leaders())}</td>
+          <td class="number">${Format.count(broker.load().replicas())}</td>
+          <td class="number">@if(broker.load().outOfSync() > 0)<mark>${Format.count(broker.load().outOfSync())}</mark>@else${"0"}@endif</td>
           <td>
             @if(broker.isRunning())
               ${broker.address()} @if(!broker.rack().isEmpty())<small>rack ${broker.rack()}</small>@endif
-            @else
-              <mark class="bad">not running</mark>
             @endif
           </td>
           <td>
@@ -42,9 +48,6 @@
               @endfor
             @endif
           </td>
-          <td class="number">${Format.count(broker.load().leaders())}</td>
-          <td class="number">${Format.count(broker.load().replicas())}</td>
-          <td class="number">@if(broker.load().outOfSync() > 0)<mark>${Format.count(broker.load().outOfSync())}</mark>@else${"0"}@endif</td>
           <td>
             @if(broker.id() == page.self())
               <a href="#self">below</a>
@@ -81,10 +84,10 @@
 
     <h2 id="self">Clients of broker ${page.self()}</h2>
     <table>
-      <thead><tr><th>Software</th><th>Version</th><th class="number">Connections</th></tr></thead>
+      <thead><tr><th>Software</th><th class="number">Connections</th><th>Version</th></tr></thead>
       <tbody>
       @for(var client : page.clients())
-        <tr><td>${client.software()}</td><td>${client.isKnown() ? client.version() : "other brokers, and old clients"}</td><td class="number">${Format.count(client.connections())}</td></tr>
+        <tr><td>${client.software()}</td><td class="number">${Format.count(client.connections())}</td><td>${client.isKnown() ? client.version() : "other brokers, and old clients"}</td></tr>
       @endfor
       </tbody>
     </table>
@@ -94,14 +97,14 @@
       <p>No request took longer than <code>barnabas.slow.request.ms</code>.</p>
     @else
       <table>
-        <thead><tr><th>Ended</th><th>Request</th><th>Client id</th><th class="number">Time</th><th>Phases</th></tr></thead>
+        <thead><tr><th>Ended</th><th class="number">Time</th><th>Request</th><th>Client id</th><th>Phases</th></tr></thead>
         <tbody>
         @for(var slow : page.slowRequests())
           <tr>
             <td><time datetime="${Format.iso(slow.endMs())}">${Format.ago(page.nowMs() - slow.endMs())}</time></td>
+            <td class="number">${Format.count(slow.totalMs())} ms</td>
             <td>${slow.api()}</td>
             <td>${slow.clientId()}</td>
-            <td class="number">${Format.count(slow.totalMs())} ms</td>
             <td><small>${slow.phases()}</small></td>
           </tr>
         @endfor

@@ -182,6 +182,9 @@ function pauseLivePart(event) {
 }
 
 onNewContent();
+// On a phone, the menu is one row that scrolls.
+const currentEntry = document.querySelector('header [aria-current="page"]');
+currentEntry.closest("ul").scrollLeft = currentEntry.offsetLeft + (currentEntry.offsetWidth - innerWidth) / 2;
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redrawGraphs);
 document.addEventListener("htmx:afterSwap", onNewContent);
 document.addEventListener("htmx:beforeRequest", pauseLivePart);
