@@ -22,6 +22,7 @@ function cssValue(name) {
 /** A number with about three digits: 1.25 k, 35 MB, 120 ms. */
 function shortNumber(value, unit) {
   if (value == null) return "unknown";
+  if (unit === "ms" && value >= 1000) return shortNumber(value / 1000, "s");
   let number = value;
   let prefix = 0;
   while (unit !== "ms" && Math.abs(number) >= 999.5 && prefix < PREFIXES.length - 1) {
