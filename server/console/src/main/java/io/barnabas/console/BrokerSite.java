@@ -1,10 +1,12 @@
 package io.barnabas.console;
 
+import io.barnabas.console.page.PathPrefix;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -12,6 +14,8 @@ import java.util.function.Consumer;
 final class BrokerSite implements Site {
     private static final Map<String, String> ALLOW_READ = Map.of("Allow", "GET, HEAD");
     private static final Map<String, String> ALLOW_POST = Map.of("Allow", "POST");
+    /** Load balancers ask under any name, and the answers contain no secrets. */
+    private static final Set<String> FOR_ANY_NAME = Set.of("/health", "/ready");
 
     private final HostNames names;
     private final Map<String, Site> pages;
@@ -27,15 +31,20 @@ final class BrokerSite implements Site {
         this.changes = Map.copyOf(changes);
     }
 
+    /** This site under a prefix. */
+    Site under(PathPrefix prefix) {
+        return (request, reply) -> handle(prefix.removeFrom(request), response -> reply.accept(prefix.addTo(response)));
+    }
+
     @Override
     public void handle(Request request, Consumer<Response> reply) {
         Site page = pages.get(request.path());
         Site change = changes.get(request.path());
-        if (!names.areOwn(request.header("Host"))) {
+        if (!names.areOwn(request.header("Host")) && !FOR_ANY_NAME.contains(request.path())) {
             reply.accept(Response.text(
                     403,
-                    "The name in the address is not known to this broker. Use an IP address, localhost, or a name in"
-                            + " advertised.listeners."));
+                    "The name in the address is not known to this broker. Use an IP address or localhost, or add"
+                            + " the name to barnabas.http.host.names."));
         } else if (change != null) {
             handleChange(change, request, reply);
         } else if (page == null) {
@@ -51,7 +60,10 @@ final class BrokerSite implements Site {
         if (!request.method().equals("POST")) {
             reply.accept(Response.text(405, "Only POST is supported.", ALLOW_POST));
         } else if (isForeign(request)) {
-            reply.accept(Response.text(403, "Changes can only be made from a page of this console."));
+            reply.accept(
+                    Response.text(
+                            403,
+                            "Changes can only be made from a page of this console. A proxy must pass on the Host header with its port."));
         } else {
             change.handle(request, reply);
         }

@@ -22,6 +22,7 @@ import io.barnabas.console.page.GroupPage;
 import io.barnabas.console.page.GroupsPage;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.PageThreads;
+import io.barnabas.console.page.PathPrefix;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.console.settings.SettingsPages;
@@ -41,6 +42,7 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,8 +60,11 @@ public final class ConsoleListener implements HttpListener {
     /** They change the cluster, and take POST requests only. */
     private final Map<String, Site> changes = new HashMap<>();
 
+    private PathPrefix prefix;
+
     @Override
     public void start(BrokerView broker) throws IOException {
+        prefix = new PathPrefix(HttpListenerConfig.pathPrefix(broker.config()));
         HttpListenerConfig config = HttpListenerConfig.of(broker.config());
         ListenerChoice listener =
                 new ListenerChoice(config, broker.config().listeners(), broker.security()::allListeners);
@@ -74,7 +79,7 @@ public final class ConsoleListener implements HttpListener {
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
         addConsole(broker, brokers, offsets, closeLater(new PageThreads(access)));
-        BrokerSite site = new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes);
+        Site site = new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes).under(prefix);
         HttpServer server =
                 closeLater(new HttpServer(site, protocol.usesTls() ? access::newEngine : null, HttpLimits.FEW_USERS));
         int port = server.bind(config.host(), config.port());
@@ -86,7 +91,7 @@ public final class ConsoleListener implements HttpListener {
             LOG.warn("{}. Health checks are at {}/health and /ready", problem, address);
             return;
         }
-        LOG.info("The console is at {}", address);
+        LOG.info("The console is at {}{}", address, prefix.path());
         LOG.info("Metrics for Prometheus are at {}/metrics, health checks at /health and /ready", address);
         if (logins != null && !logins.arePossible()) {
             LOG.warn(
@@ -121,7 +126,7 @@ public final class ConsoleListener implements HttpListener {
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         String name = broker.config().getString(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name);
+        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix);
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS);
@@ -158,14 +163,18 @@ public final class ConsoleListener implements HttpListener {
         return part;
     }
 
-    /** The names by which this broker is configured and advertised. */
-    private static List<String> ownNames(BrokerView broker, HttpListenerConfig config) throws IOException {
+    /** The names by which this broker is configured and advertised, and those of its machine. */
+    private static List<String> ownNames(BrokerView broker, HttpListenerConfig config) {
         List<String> names = new ArrayList<>(List.of(config.host()));
         broker.config().listeners().listeners().forEach(listener -> names.add(listener.host()));
         broker.config().listeners().advertisedListeners().forEach(listener -> names.add(listener.host()));
-        if (names.contains("")) {
-            // The broker advertises the name of the machine then.
-            names.add(InetAddress.getLocalHost().getCanonicalHostName());
+        names.addAll(HttpListenerConfig.hostNames(broker.config()));
+        try {
+            InetAddress machine = InetAddress.getLocalHost();
+            String name = machine.getHostName();
+            names.addAll(List.of(name, name.split("\\.", 2)[0], machine.getCanonicalHostName()));
+        } catch (UnknownHostException e) {
+            LOG.info("The console does not answer under the name of this machine: {}", e.getMessage());
         }
         return names;
     }

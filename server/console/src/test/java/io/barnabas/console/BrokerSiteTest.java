@@ -21,14 +21,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokerSiteTest {
     private static final Site PAGE = (request, reply) -> reply.accept(Response.text(200, "OK"));
     private final BrokerSite site = new BrokerSite(
-            new HostNames(List.of("broker1")), Map.of("/health", PAGE, "/ready", PAGE), Map.of("/change", PAGE));
+            new HostNames(List.of("broker1")),
+            Map.of("/health", PAGE, "/metrics", PAGE, "/ready", PAGE),
+            Map.of("/change", PAGE));
 
     @ParameterizedTest
     @CsvSource({
         "GET, broker1:8090, /health, 200",
         "HEAD, 127.0.0.1, /ready, 200",
         "POST, broker1, /health, 405",
-        "GET, evil.example.com, /health, 403",
+        "GET, balancer.example.com, /health, 200",
+        "GET, balancer.example.com, /ready, 200",
+        "GET, broker1, /metrics, 200",
+        "GET, evil.example.com, /metrics, 403",
         "GET, evil.example.com, /unknown, 403",
         "GET, broker1, /unknown, 404",
         "GET, broker1, /health/, 404",
@@ -68,7 +73,7 @@ class BrokerSiteTest {
     void shouldNameThePagesThatExist() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         response("GET", "/", Map.of("Host", "broker1")).body().writePart(text);
-        assertEquals("Not found. This broker has /health, /ready.\n", text.toString(StandardCharsets.UTF_8));
+        assertEquals("Not found. This broker has /health, /metrics, /ready.\n", text.toString(StandardCharsets.UTF_8));
     }
 
     private Response response(String method, String path, Map<String, String> headers) {

@@ -65,6 +65,9 @@ final class BrokerSettings {
         if (!read(mounted + "/server.properties")) {
             readVariables();
         }
+        variables
+                .properties("BARNABAS_HTTP_", NO_SETTING)
+                .forEach((name, value) -> settings.put("barnabas.http." + name, value));
         settings.putIfAbsent("log.dirs", settings.getOrDefault("log.dir", dataFolder()));
         addListeners();
         if (settings.getOrDefault(CONNECT, "").isBlank() && !replaceKRaft()) {

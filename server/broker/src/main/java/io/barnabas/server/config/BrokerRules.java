@@ -128,6 +128,8 @@ final class BrokerRules {
         throwIfControllersMissingOrStray(config);
         if (!config.getString(BarnabasConfigs.HTTP_LISTENER).isEmpty()) {
             HttpListenerConfig.of(config);
+            HttpListenerConfig.hostNames(config);
+            HttpListenerConfig.pathPrefix(config);
         }
         GroupRules.throwIfInvalid(config);
     }

@@ -2,6 +2,7 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,41 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
                             + " host:port, without http://");
         }
         return new HttpListenerConfig(host, Integer.parseInt(matcher.group(4)), name);
+    }
+
+    /**
+     * Reads {@code barnabas.http.host.names}.
+     *
+     * @throws ConfigException if one of them is not a plain host name
+     */
+    public static List<String> hostNames(KafkaConfig config) {
+        List<String> names = config.getList(BarnabasConfigs.HTTP_HOST_NAMES);
+        for (String name : names) {
+            if (!name.matches("[\\w.-]*\\w")) {
+                throw ConfigException.invalidValue(
+                        BarnabasConfigs.HTTP_HOST_NAMES,
+                        name,
+                        "a name has no scheme, port or wildcard, for example kafka.example.com");
+            }
+        }
+        return names;
+    }
+
+    /**
+     * Reads {@code barnabas.http.path.prefix}. The result is empty, or has a slash at its start and none at its end. It needs no
+     * escaping in a URL or in HTML.
+     *
+     * @throws ConfigException if it is not such a path
+     */
+    public static String pathPrefix(KafkaConfig config) {
+        String text = config.getString(BarnabasConfigs.HTTP_PATH_PREFIX);
+        if (!text.matches("(/\\w[\\w.-]*)*/?")) {
+            throw ConfigException.invalidValue(
+                    BarnabasConfigs.HTTP_PATH_PREFIX,
+                    text,
+                    "the form is /kafka or /tools/kafka-1, with letters, digits, '.', '_' and '-'");
+        }
+        return text.replaceFirst("/$", "");
     }
 
     private static ConfigException invalid(String text, String reason) {

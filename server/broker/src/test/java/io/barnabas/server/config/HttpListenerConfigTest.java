@@ -44,6 +44,33 @@ class HttpListenerConfigTest {
         assertTrue(message.contains(BarnabasConfigs.HTTP_LISTENER) && message.contains("host:port"), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', ''", "/, ''", "/kafka, /kafka", "/tools/kafka-1/, /tools/kafka-1"})
+    void shouldReadAPathPrefix(String text, String expected) {
+        assertEquals(expected, HttpListenerConfig.pathPrefix(config(BarnabasConfigs.HTTP_PATH_PREFIX, text)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "barnabas.http.path.prefix, kafka",
+        "barnabas.http.path.prefix, //evil.example.com",
+        "barnabas.http.path.prefix, /a/../b",
+        "barnabas.http.path.prefix, /a\"b",
+        "barnabas.http.host.names, *",
+        "barnabas.http.host.names, 'a,b:443'",
+        "barnabas.http.host.names, https://kafka.example.com",
+    })
+    void shouldRefuseToStartWithInvalidSettingsForAProxy(String key, String value) {
+        String message =
+                assertThrows(ConfigException.class, () -> config(key, value)).getMessage();
+        assertTrue(message.contains(key), message);
+    }
+
+    private static KafkaConfig config(String key, String value) {
+        return KafkaConfig.of(
+                Map.of("zookeeper.connect", "zk:2181", BarnabasConfigs.HTTP_LISTENER, ":8090", key, value));
+    }
+
     @Test
     void shouldAcceptThatThereIsNone() {
         assertEquals("", config("").getString(BarnabasConfigs.HTTP_LISTENER));

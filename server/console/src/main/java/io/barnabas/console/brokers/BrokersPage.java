@@ -16,6 +16,7 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.BrokerView;
+import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.metadata.BrokerImage;
 import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.request.SlowRequest;
@@ -104,7 +105,9 @@ public final class BrokersPage implements Page {
 
     private List<BrokerRow> rows(MetadataImage metadata, String scheme) {
         Map<Integer, List<Disk>> allDisks = disks.read(metadata.brokers().keySet());
-        Map<Integer, String> addresses = consoles.find(metadata);
+        // The addresses of the other consoles at a proxy are not known.
+        boolean behindProxy = !HttpListenerConfig.pathPrefix(broker.config()).isEmpty();
+        Map<Integer, String> addresses = behindProxy ? Map.of() : consoles.find(metadata);
         List<BrokerRow> rows = new ArrayList<>();
         PartitionSurvey.of(metadata).loads().forEach((id, load) -> {
             BrokerImage live = metadata.brokers().get(id);

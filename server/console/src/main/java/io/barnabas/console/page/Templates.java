@@ -27,15 +27,17 @@ public final class Templates {
     private final TemplateEngine engine =
             TemplateEngine.createPrecompiled(null, ContentType.Html, null, "io.barnabas.console.templates");
     private final String cluster;
+    private final PathPrefix prefix;
 
-    /** For a cluster without a name. */
+    /** For a cluster without a name, and a console at the root. */
     public Templates() {
-        this("");
+        this("", PathPrefix.NONE);
     }
 
     /** @param cluster its name or id, which every page shows */
-    public Templates(String cluster) {
+    public Templates(String cluster, PathPrefix prefix) {
         this.cluster = cluster;
+        this.prefix = prefix;
     }
 
     /**
@@ -47,7 +49,7 @@ public final class Templates {
     public Response render(String template, Frame frame, Object page) {
         StringOutput html = new StringOutput();
         engine.render(template + ".jte", Map.of("frame", frame.in(cluster), "page", page), html);
-        byte[] bytes = html.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = prefix.addTo(html.toString()).getBytes(StandardCharsets.UTF_8);
         ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {
             out.write(rest.readNBytes(PART_BYTES));

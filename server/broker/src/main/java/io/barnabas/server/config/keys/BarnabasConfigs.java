@@ -3,6 +3,7 @@ package io.barnabas.server.config.keys;
 import static io.barnabas.common.config.ConfigKey.bool;
 import static io.barnabas.common.config.ConfigKey.int32;
 import static io.barnabas.common.config.ConfigKey.int64;
+import static io.barnabas.common.config.ConfigKey.list;
 import static io.barnabas.common.config.ConfigKey.string;
 import static io.barnabas.common.config.Importance.LOW;
 import static io.barnabas.common.config.Importance.MEDIUM;
@@ -27,6 +28,8 @@ public final class BarnabasConfigs {
 
     public static final String SLOW_REQUEST_MS = "barnabas.slow.request.ms";
     public static final String HTTP_LISTENER = "barnabas.http.listener";
+    public static final String HTTP_HOST_NAMES = "barnabas.http.host.names";
+    public static final String HTTP_PATH_PREFIX = "barnabas.http.path.prefix";
     public static final String HTTP_ACTIONS = "barnabas.http.actions";
     public static final String CONNECT_URL = "barnabas.connect.url";
     public static final String CLUSTER_NAME = "barnabas.cluster.name";
@@ -89,6 +92,12 @@ public final class BarnabasConfigs {
                     MEDIUM,
                     "Where /metrics, /health and /ready are served: host:port, or LISTENER://host:port to use the users"
                             + " and certificates of that listener. Nowhere if it is empty."),
+            list(
+                    HTTP_HOST_NAMES,
+                    List.of(),
+                    LOW,
+                    "Further host names under which the console and /metrics answer, such as that of a proxy."),
+            string(HTTP_PATH_PREFIX, "", LOW, "The path under which a proxy serves the console, such as /kafka."),
             string(
                     CONNECT_URL,
                     "",
