@@ -60,6 +60,8 @@
       </tbody>
     </table>
 
+    @template.zookeeper(servers = page.zooKeeper())
+
     <h2>Reassignments</h2>
     @if(page.moves() == null)
       <p>The controller does not answer.</p>

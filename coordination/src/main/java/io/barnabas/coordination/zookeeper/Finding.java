@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The state of the ZooKeeper servers as seen from this host.
@@ -12,16 +14,21 @@ import java.nio.charset.StandardCharsets;
  * @param patienceMs for how long a server that is just starting can look like this, in milliseconds
  * @param reason one clause about each server that does not serve
  * @param advice a sentence for the operator, or null if the usual advice applies
+ * @param role see {@link ZooKeeperRoles.Server#role}
  */
-record Finding(boolean answers, int patienceMs, String reason, String advice) {
+record Finding(boolean answers, int patienceMs, String reason, String advice, String role) {
     private static final int ANSWER_BYTES = 64;
+    private static final int REST_BYTES = 1024;
+    private static final Pattern MODE = Pattern.compile("\nMode: ([a-z-]+)");
 
     /** The patience for failures that waiting may fix. */
     static final int NO_LIMIT = Integer.MAX_VALUE;
     /** The patience for a server whose answer is not ZooKeeper's. */
     static final int DOUBTFUL_MS = 3_000;
 
-    private static final Finding ANSWERS = new Finding(true, NO_LIMIT, "", null);
+    Finding(boolean answers, int patienceMs, String reason, String advice) {
+        this(answers, patienceMs, reason, advice, "unreachable");
+    }
 
     static Finding silent(String reason) {
         return new Finding(false, NO_LIMIT, reason, null);
@@ -48,12 +55,27 @@ record Finding(boolean answers, int patienceMs, String reason, String advice) {
                     "If it is a port with TLS, set zookeeper.ssl.client.enable=true. Otherwise correct"
                             + " zookeeper.connect.");
         }
-        if (answer.startsWith("Zookeeper version") || answer.startsWith("srvr is not executed")) {
-            return ANSWERS;
+        if (answer.startsWith("Zookeeper version")) {
+            return new Finding(true, NO_LIMIT, "", null, readRole(socket, answer));
+        }
+        if (answer.startsWith("srvr is not executed")) {
+            return new Finding(true, NO_LIMIT, name + " answers, but does not allow the command srvr", null, "unknown");
         }
         if (answer.startsWith("This ZooKeeper instance is not currently serving")) {
-            return silent("ZooKeeper at " + name + " has no quorum and does not serve");
+            return new Finding(
+                    false, NO_LIMIT, "ZooKeeper at " + name + " has no quorum and does not serve", null, "no quorum");
         }
         return new Finding(false, DOUBTFUL_MS, name + " answers, but it is not ZooKeeper", null);
+    }
+
+    private static String readRole(Socket socket, String start) {
+        try {
+            Matcher mode = MODE.matcher(
+                    start + new String(socket.getInputStream().readNBytes(REST_BYTES), StandardCharsets.UTF_8));
+            return mode.find() ? mode.group(1) : "unknown";
+        } catch (IOException e) {
+            // The server has answered, so a session is still worth trying.
+            return "unknown";
+        }
     }
 }

@@ -38,7 +38,7 @@ final class ZooKeeperProbe {
         return new Finding(false, patienceMs, reasons.toString(), advice);
     }
 
-    private Finding look(InetSocketAddress unresolved, int timeoutMs) {
+    Finding look(InetSocketAddress unresolved, int timeoutMs) {
         String name = unresolved.getHostString() + ":" + unresolved.getPort();
         InetSocketAddress address = new InetSocketAddress(unresolved.getHostString(), unresolved.getPort());
         if (address.isUnresolved()) {

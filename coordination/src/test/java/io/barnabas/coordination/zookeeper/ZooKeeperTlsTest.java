@@ -80,6 +80,18 @@ class ZooKeeperTlsTest {
         assertFalse(message.contains(TestCertificates.PASSWORD), message);
     }
 
+    @Test
+    void shouldReadTheRoleOfAServer() throws Exception {
+        // Given
+        trust(certificates.trustStore(Format.PKCS12));
+        identify(certificates.keyStore("broker", Format.PKCS12));
+        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, false, settings);
+
+        // Then
+        assertEquals(
+                "standalone", new ZooKeeperRoles(config, 30_000).read().get(0).role());
+    }
+
     @ParameterizedTest
     @EnumSource(Format.class)
     void shouldOwnItsZnodesByItsCertificate(Format format) throws Exception {

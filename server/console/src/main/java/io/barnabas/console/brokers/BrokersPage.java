@@ -13,6 +13,7 @@ import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.coordination.zookeeper.ZooKeeperRoles;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.BrokerView;
@@ -27,10 +28,13 @@ import java.util.stream.Collectors;
 
 /** The brokers of the cluster with their disks, partitions that move between them, and the clients of this broker. */
 public final class BrokersPage implements Page {
+    private static final int ZOOKEEPER_TIMEOUT_MS = 2_000;
+
     private final BrokerView broker;
     private final Disks disks;
     private final Consoles consoles;
     private final Reassignments reassignments;
+    private final ZooKeeperRoles zooKeeper;
     private final Templates templates;
 
     /**
@@ -68,6 +72,7 @@ public final class BrokersPage implements Page {
             List<ClientConnections> clients,
             List<RequestTimes> requests,
             List<SlowRequest> slowRequests,
+            List<ZooKeeperRoles.Server> zooKeeper,
             long nowMs) {}
 
     public BrokersPage(BrokerView broker, BrokerClient brokers, Disks disks, ReplicaSizes sizes, Templates templates) {
@@ -75,6 +80,7 @@ public final class BrokersPage implements Page {
         this.disks = disks;
         this.consoles = new Consoles(brokers, broker.brokerId());
         this.reassignments = new Reassignments(brokers, sizes);
+        this.zooKeeper = new ZooKeeperRoles(broker.config().zooKeeper(), ZOOKEEPER_TIMEOUT_MS);
         this.templates = templates;
     }
 
@@ -100,6 +106,7 @@ public final class BrokersPage implements Page {
                         ClientConnections.of(broker.metrics()),
                         RequestTimes.of(broker.metrics()),
                         broker.slowRequests().get(),
+                        zooKeeper.read(),
                         broker.time().milliseconds()));
     }
 

@@ -1,0 +1,69 @@
+package io.barnabas.coordination.zookeeper;
+
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Asks the servers in zookeeper.connect for their roles. It needs no session, so it also works without a quorum. */
+public final class ZooKeeperRoles {
+    private final ZooKeeperConfig config;
+    private final ConnectString connect;
+    private final int timeoutMs;
+    private final Map<InetSocketAddress, CompletableFuture<Finding>> questions = new HashMap<>();
+
+    /**
+     * The state of a server.
+     *
+     * @param role ZooKeeper's word: {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}.
+     *     Otherwise {@code no quorum}, {@code unreachable}, or {@code unknown} if it answers without naming one
+     * @param answers false for {@code no quorum} and {@code unreachable}
+     * @param reason why there is no role; may be empty
+     */
+    public record Server(String address, String role, boolean answers, String reason) {}
+
+    /** @param timeoutMs how long {@link #read} blocks at most */
+    public ZooKeeperRoles(ZooKeeperConfig config, int timeoutMs) {
+        this.config = config;
+        this.connect = ConnectString.parse(config.connect());
+        this.timeoutMs = timeoutMs;
+    }
+
+    /** Asks all servers at the same time, and waits for them. */
+    public List<Server> read() {
+        List<CompletableFuture<Server>> servers =
+                connect.addresses().stream().map(this::server).toList();
+        return servers.stream().map(CompletableFuture::join).toList();
+    }
+
+    private CompletableFuture<Server> server(InetSocketAddress address) {
+        String name = address.getHostString() + ":" + address.getPort();
+        return ask(address)
+                .exceptionally(failure -> Finding.silent(failure.getCause().getMessage()))
+                .completeOnTimeout(Finding.silent(name + " does not answer"), timeoutMs, TimeUnit.MILLISECONDS)
+                .thenApply(finding -> new Server(name, finding.role(), finding.answers(), finding.reason()));
+    }
+
+    /** Callers share an open question. So a server takes one thread at most, even if the lookup of its name hangs. */
+    private synchronized CompletableFuture<Finding> ask(InetSocketAddress address) {
+        return questions.compute(
+                address,
+                (same, open) -> open != null && !open.isDone()
+                        ? open
+                        : CompletableFuture.supplyAsync(() -> look(address), ZooKeeperRoles::runInThread));
+    }
+
+    private Finding look(InetSocketAddress address) {
+        // A new probe reads renewed certificates. Its time limit is longer, because it would blame TLS for a silent
+        // server.
+        return new ZooKeeperProbe(connect, ClientSettings.of(config)).look(address, 2 * timeoutMs);
+    }
+
+    private static void runInThread(Runnable work) {
+        Thread thread = new Thread(work, "zookeeper-role");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}
