@@ -177,3 +177,39 @@ groups:
             The certificate of listener {{ $labels.listener }} on {{ $labels.instance }}
             {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}
           description: "Replace the keystore file. The broker reads it again by itself."
+
+  # These rules also work with ZooKeeper's own Prometheus provider.
+  - name: zookeeper
+    rules:
+      - alert: ZooKeeperServerDown
+        expr: up{job=~".*zookeeper.*"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "ZooKeeper server {{ $labels.instance }} does not answer"
+          description: >-
+            An ensemble works while more than half of its servers do. Start the server again:
+            bin/zookeeper-server-start.sh -daemon config/zookeeper.properties
+
+      # A server has quorum_size only while it serves as a part of a quorum. A job with one server is no ensemble.
+      - alert: ZooKeeperQuorumLost
+        expr: count by (job) (up{job=~".*zookeeper.*"}) > 1 unless count by (job) (quorum_size)
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $value }} ZooKeeper servers of {{ $labels.job }} have no quorum"
+          description: >-
+            Partitions get no new leader, and brokers cannot start. Start the servers that are down, with their data, and
+            check the network between them. The console shows their roles on its page Brokers.
+
+      - alert: ZooKeeperSlowRequests
+        expr: >-
+          rate(updatelatency_sum[5m]) / rate(updatelatency_count[5m]) > 100
+          or rate(readlatency_sum[5m]) / rate(readlatency_count[5m]) > 100
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "ZooKeeper server {{ $labels.instance }} needs {{ $value | humanize }} ms for a request"
+          description: >-
+            Failovers take longer, and brokers can lose their sessions. The usual cause is a busy disk, which the metric
+            fsynctime shows. Give ZooKeeper's dataLogDir a disk of its own.

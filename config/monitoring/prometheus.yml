@@ -18,3 +18,9 @@ scrape_configs:
     static_configs:
       # The barnabas.http.listener of each broker.
       - targets: [localhost:8090]
+
+  # One job for each ensemble, with "zookeeper" in its name.
+  - job_name: zookeeper
+    static_configs:
+      # The metricsProvider.httpPort of all its servers, such as localhost:7000. zookeeper.properties turns it on.
+      - targets: []

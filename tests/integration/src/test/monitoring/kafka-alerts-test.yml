@@ -25,6 +25,10 @@ tests:
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 0+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 864000+0x60}
+      - {series: 'up{job="zookeeper",instance="z1"}', values: 0+0x60}
+      - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
+      - {series: 'updatelatency_sum{job="zookeeper",instance="z2"}', values: 0+2000x60}
+      - {series: 'updatelatency_count{job="zookeeper",instance="z2"}', values: 0+10x60}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 1h
@@ -47,6 +51,9 @@ tests:
           - {labels: '{alertname="KafkaConsumersMissing"}', value: 1}
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
           - {labels: '{alertname="KafkaCertificateExpires"}', value: 1}
+          - {labels: '{alertname="ZooKeeperServerDown"}', value: 1}
+          - {labels: '{alertname="ZooKeeperQuorumLost"}', value: 1}
+          - {labels: '{alertname="ZooKeeperSlowRequests"}', value: 1}
 
   - interval: 1m
     input_series:
@@ -70,5 +77,13 @@ tests:
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 1+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 8640000+0x60}
+      - {series: 'up{job="zookeeper",instance="z1"}', values: 1+0x60}
+      - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
+      - {series: 'quorum_size{job="zookeeper",instance="z2"}', values: 3+0x60}
+      - {series: 'updatelatency_sum{job="zookeeper",instance="z2"}', values: 0+200x60}
+      - {series: 'updatelatency_count{job="zookeeper",instance="z2"}', values: 0+10x60}
+      - {series: 'readlatency_sum{job="zookeeper",instance="z2"}', values: 5+0x60}
+      - {series: 'readlatency_count{job="zookeeper",instance="z2"}', values: 5+0x60}
+      - {series: 'up{job="standalone-zookeeper",instance="z3"}', values: 1+0x60}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 1h}

@@ -3,6 +3,7 @@ package io.barnabas.coordination.zookeeper;
 import io.barnabas.common.LogText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Properties;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerConfig;
@@ -53,7 +54,15 @@ public final class QuorumPeerMain {
     }
 
     private static QuorumPeerConfig parse(Path file) throws MistakeException {
-        QuorumPeerConfig config = new QuorumPeerConfig();
+        QuorumPeerConfig config = new QuorumPeerConfig() {
+            @Override
+            public void parseProperties(Properties properties) throws IOException, ConfigException {
+                if (ServerPropertiesCheck.needsOurProvider(properties)) {
+                    properties.setProperty(ServerPropertiesCheck.PROVIDER, PrometheusProvider.class.getName());
+                }
+                super.parseProperties(properties);
+            }
+        };
         try {
             // Use an absolute path, because ZooKeeper warns about a relative one.
             config.parse(file.toString());

@@ -12,6 +12,14 @@ import java.util.Properties;
 
 /** Checks a zookeeper.properties file for mistakes before ZooKeeper starts, and reports each in one line. */
 final class ServerPropertiesCheck {
+    static final String PROVIDER = "metricsProvider.className";
+
+    private static final String PROMETHEUS = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+    private static final String METRICS_PORT = "metricsProvider.httpPort";
+    /** The last three tune a queue of ZooKeeper's provider. Ours has none. */
+    private static final String METRICS_KEYS = "metricsProvider\\.(className|httpHost|httpPort|exportJvmInfo"
+            + "|numWorkerThreads|maxQueueSize|workerShutdownTimeoutMs)";
+
     private static final int MAX_PORT = 65535;
     private static final List<String> NUMBERS = List.of(
             "tickTime",
@@ -65,6 +73,30 @@ final class ServerPropertiesCheck {
         if (!plain && !secure && servers() == 0 && !ensemble) {
             throw new MistakeException(file + " sets no clientPort. Add the port clients connect to: clientPort=2181");
         }
+        if (needsOurProvider(properties)) {
+            checkMetrics();
+        }
+    }
+
+    /** Whether the settings name ZooKeeper's Prometheus provider, and the operator has not added its jars. */
+    static boolean needsOurProvider(Properties properties) {
+        return properties.getProperty(PROVIDER, "").strip().equals(PROMETHEUS) && !isPresent(PROMETHEUS);
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassLoader.getSystemResource(className.replace('.', '/') + ".class") != null;
+    }
+
+    private void checkMetrics() throws MistakeException {
+        for (String key : properties.stringPropertyNames()) {
+            if (key.startsWith("metricsProvider.") && !key.matches(METRICS_KEYS)) {
+                throw new MistakeException(
+                        key + " in " + file + " is not supported. The metrics are served without TLS and"
+                                + " login, and have the settings httpHost, httpPort and exportJvmInfo. Remove the line.");
+            }
+        }
+        properties.putIfAbsent(METRICS_PORT, PrometheusProvider.DEFAULT_PORT);
+        checkPort(METRICS_PORT, "metricsProvider.httpHost");
     }
 
     private long servers() {
@@ -74,13 +106,9 @@ final class ServerPropertiesCheck {
     }
 
     private void throwIfAdminServerIsMissing() throws MistakeException {
-        if (!Boolean.parseBoolean(
-                properties.getProperty("admin.enableServer", "").strip())) {
-            return;
-        }
-        try {
-            Class.forName(JETTY);
-        } catch (ClassNotFoundException e) {
+        if (Boolean.parseBoolean(
+                        properties.getProperty("admin.enableServer", "").strip())
+                && !isPresent(JETTY)) {
             throw new MistakeException(
                     "admin.enableServer=true in " + file + " needs the web server Jetty, which is not"
                             + " shipped. Add the jars of Jetty 9.4 to libs/, or set it to false.");
@@ -129,7 +157,8 @@ final class ServerPropertiesCheck {
         } catch (IOException e) {
             throw new MistakeException(key + "=" + port + " cannot be opened (" + e.getMessage()
                     + "). Something else listens there, perhaps another ZooKeeper: stop it, or set another " + key
-                    + " in " + file + " and the same port in the brokers' zookeeper.connect.");
+                    + " in " + file + " and the same port in "
+                    + (key.equals(METRICS_PORT) ? "prometheus.yml." : "the brokers' zookeeper.connect."));
         }
         return true;
     }

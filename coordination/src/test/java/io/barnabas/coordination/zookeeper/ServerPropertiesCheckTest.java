@@ -76,6 +76,19 @@ class ServerPropertiesCheckTest {
     }
 
     @Test
+    void shouldRefuseMetricsThatCannotBeServedAsAsked() throws IOException {
+        String metrics = "dataDir=DIR\nclientPort=0\n"
+                + "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n";
+
+        assertTrue(mistake(metrics + "metricsProvider.httpsPort=7443")
+                .startsWith("metricsProvider.httpsPort in D/zookeeper.properties is not supported."));
+        try (ServerSocket socket = new ServerSocket(0)) {
+            String port = "metricsProvider.httpPort=" + socket.getLocalPort();
+            assertTrue(mistake(metrics + port).startsWith(port + " cannot be opened ("));
+        }
+    }
+
+    @Test
     void shouldAskAMemberOfAnEnsembleForItsNumber() throws IOException {
         String ensemble = "dataDir=DIR\nclientPort=0\ninitLimit=5\nsyncLimit=2\nserver.1=127.0.0.1:2888:3888\n"
                 + "server.2=127.0.0.1:2889:3889\n";

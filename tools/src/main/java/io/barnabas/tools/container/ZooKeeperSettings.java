@@ -93,9 +93,7 @@ final class ZooKeeperSettings {
         settings.remove("EXTRA");
         for (String extra : variables.get("ZOO_CFG_EXTRA", "").strip().split("\\s+")) {
             int equals = extra.indexOf('=');
-            if (extra.startsWith("metricsProvider.")) {
-                container.say("ZOO_CFG_EXTRA: " + extra + " is ignored. This ZooKeeper has no such metrics.");
-            } else if (equals > 0) {
+            if (equals > 0) {
                 settings.put(extra.substring(0, equals), extra.substring(equals + 1));
             }
         }
@@ -259,6 +257,11 @@ final class ZooKeeperSettings {
     }
 
     private void finish() {
+        if (variables.isOn("ZOO_ENABLE_PROMETHEUS_METRICS", false)) {
+            settings.put(
+                    "metricsProvider.className", "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
+            settings.put("metricsProvider.httpPort", variables.get("ZOO_PROMETHEUS_METRICS_PORT_NUMBER", "7000"));
+        }
         settings.putIfAbsent("admin.enableServer", "false");
         settings.putIfAbsent("maxClientCnxns", "0");
         settings.putIfAbsent("autopurge.purgeInterval", "24");

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.Json;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +68,7 @@ class MonitoringIT {
     void shouldShowEverythingAndAlertOnFailures() throws Exception {
         String obstacle = SmallDisk.obstacle(work);
         assumeTrue(obstacle.isEmpty(), () -> "no volume can be mounted here: " + obstacle);
-        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
+        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.startedWithMetrics(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, BROKERS));
                 SmallDisk disk = SmallDisk.mounted(cluster.broker(3).dataDir(), DISK_MB)) {
             // Given
@@ -72,7 +78,7 @@ class MonitoringIT {
                     SteadyGroup group = new SteadyGroup(cluster.bootstrap(), "billing", TOPIC, 1)) {
                 producer.awaitMore(1, cluster);
                 group.awaitMore(1, cluster);
-                try (Prometheus prometheus = Prometheus.started(work, listeners)) {
+                try (Prometheus prometheus = Prometheus.started(work, listeners, zooKeeper.metricsAddresses())) {
                     // Then
                     prometheus.awaitResults(PublicMetrics.queries());
                     prometheus.awaitResults(dashboardQueries());
@@ -91,6 +97,50 @@ class MonitoringIT {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldShowTheRolesOfZooKeeperAndAlertOnALostQuorum() throws Exception {
+        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.startedWithMetrics(work, 3);
+                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 1));
+                Prometheus prometheus = Prometheus.started(work, List.of(), zooKeeper.metricsAddresses())) {
+            // Given
+            String console = start(cluster).get(0);
+            prometheus.awaitResults(dashboardQueries().stream()
+                    .filter(query -> query.contains("job=\"zookeeper\""))
+                    .toList());
+            prometheus.awaitResults(List.of("count(quorum_size) == 3", "synced_followers == 2", "process_open_fds"));
+            awaitRoles(console, "follower", "follower", "leader");
+            int leader = zooKeeper.leader();
+
+            // When
+            zooKeeper.kill(leader % 3 + 1);
+            // Then
+            prometheus.awaitAlerts("only a server is down", Set.of("ZooKeeperServerDown")::equals);
+            awaitRoles(console, "follower", "leader", "unreachable");
+
+            // When
+            zooKeeper.kill((leader + 1) % 3 + 1);
+            // Then
+            prometheus.awaitAlerts("ZooKeeperQuorumLost");
+            awaitRoles(console, "no quorum", "unreachable", "unreachable");
+        }
+    }
+
+    /** @param expected in alphabetical order */
+    private static void awaitRoles(String console, String... expected) {
+        HttpClient http = HttpClient.newHttpClient();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + console + "/brokers"))
+                .timeout(LIMIT)
+                .build();
+        Pattern role = Pattern.compile("(?<=>)(leader|follower|no quorum|unreachable)(?=\\s*<)");
+        Await.until("the roles are " + List.of(expected), LIMIT, () -> role.matcher(
+                        http.send(request, BodyHandlers.ofString()).body())
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .toList()
+                .equals(List.of(expected)));
     }
 
     /** Returns the addresses of the brokers' HTTP listeners. */
@@ -130,8 +180,10 @@ class MonitoringIT {
         List<String> queries = new ArrayList<>();
         collectQueries(Json.object(Files.readAllBytes(file), file.toString()), queries);
         return queries.stream()
-                .map(query ->
-                        query.replace("$job", "kafka").replace("$broker", ".*").replace("$__rate_interval", "10s"))
+                .map(query -> query.replace("$job", "kafka")
+                        .replace("$zookeeper", "zookeeper")
+                        .replace("$broker", ".*")
+                        .replace("$__rate_interval", "10s"))
                 .toList();
     }
 

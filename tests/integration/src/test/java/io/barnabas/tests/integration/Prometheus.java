@@ -39,7 +39,7 @@ final class Prometheus implements AutoCloseable {
     private final int port = Ports.free();
     private final RunningProcess process;
 
-    private Prometheus(Path work, List<String> brokers) {
+    private Prometheus(Path work, List<String> brokers, List<String> zooKeepers) {
         Path folder = work.resolve("monitoring");
         try {
             Files.createDirectories(folder);
@@ -47,6 +47,7 @@ final class Prometheus implements AutoCloseable {
                     folder.resolve("prometheus.yml"),
                     Files.readString(FILES.resolve("prometheus.yml"))
                             .replace("15s", "1s")
+                            .replace("targets: []", "targets: " + zooKeepers)
                             .replace("[localhost:8090]", brokers.toString()));
             Files.writeString(
                     folder.resolve("kafka-alerts.yml"),
@@ -82,9 +83,10 @@ final class Prometheus implements AutoCloseable {
      * Starts to read the brokers.
      *
      * @param brokers the addresses of their HTTP listeners
+     * @param zooKeepers the addresses of the metrics of one ensemble
      */
-    static Prometheus started(Path work, List<String> brokers) {
-        Prometheus prometheus = new Prometheus(work, brokers);
+    static Prometheus started(Path work, List<String> brokers, List<String> zooKeepers) {
+        Prometheus prometheus = new Prometheus(work, brokers, zooKeepers);
         prometheus.process.awaitLine("Server is ready to receive web requests", LIMIT);
         return prometheus;
     }
@@ -133,7 +135,8 @@ final class Prometheus implements AutoCloseable {
         awaitAlerts("alerts " + List.of(names), firing -> firing.containsAll(List.of(names)));
     }
 
-    private void awaitAlerts(String what, Predicate<Set<String>> condition) {
+    /** Returns when the names of the alerts that fire meet a condition. */
+    void awaitAlerts(String what, Predicate<Set<String>> condition) {
         Set<String> firing = new TreeSet<>();
         Await.until(
                 what,

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
     private final Path work;
     private final List<Member> members;
+    private boolean withMetrics;
 
     /** A server with its ports and processes. Ids start at 1. */
     private static final class Member {
@@ -32,6 +34,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         final int clientPort = Ports.free();
         final int peerPort = Ports.free();
         final int electionPort = Ports.free();
+        final int metricsPort = Ports.free();
         final List<RunningProcess> runs = new ArrayList<>();
 
         Member(int id, Place place) {
@@ -76,7 +79,24 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
     /** Starts one server in each of the places. */
     public static ZooKeeperEnsemble started(Path work, List<Place> places) {
-        ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, places);
+        return started(new ZooKeeperEnsemble(work, places));
+    }
+
+    /** Starts servers on loopback that serve metrics for Prometheus, and whose settings allow no four-letter word. */
+    static ZooKeeperEnsemble startedWithMetrics(Path work, int servers) {
+        ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, Collections.nCopies(servers, Place.LOOPBACK));
+        ensemble.withMetrics = true;
+        return started(ensemble);
+    }
+
+    /** The addresses for Prometheus. */
+    List<String> metricsAddresses() {
+        return members.stream()
+                .map(member -> member.place.address(member.metricsPort))
+                .toList();
+    }
+
+    private static ZooKeeperEnsemble started(ZooKeeperEnsemble ensemble) {
         try {
             ensemble.members.forEach(member -> ensemble.launch(member));
             ensemble.awaitServing();
@@ -121,6 +141,12 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
                 "maxSessionTimeout=60000",
                 // Tests only kill processes, so unsynced writes are not lost.
                 "forceSync=no"));
+        if (withMetrics) {
+            lines.add("metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
+            lines.add("metricsProvider.httpHost=" + member.place.host());
+            lines.add("metricsProvider.httpPort=" + member.metricsPort);
+            lines.add("4lw.commands.whitelist=");
+        }
         if (members.size() > 1) {
             lines.add("initLimit=20");
             lines.add("syncLimit=5");
