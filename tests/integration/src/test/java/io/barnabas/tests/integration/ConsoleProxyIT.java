@@ -55,6 +55,8 @@ class ConsoleProxyIT {
             cluster.broker(1)
                     .start(
                             Product.BARNABAS,
+                            "offsets.topic.replication.factor=1",
+                            "offsets.topic.num.partitions=1",
                             "barnabas.http.listener=" + listener,
                             "barnabas.http.host.names=other.example.com, " + NAME,
                             "barnabas.http.path.prefix=/kafka",
