@@ -1,10 +1,11 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.coordination.CoordinationException;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Asks the servers in zookeeper.connect for their roles. It needs no session, so it also works without a quorum. */
@@ -12,7 +13,7 @@ public final class ZooKeeperRoles {
     private final ZooKeeperConfig config;
     private final ConnectString connect;
     private final int timeoutMs;
-    private final Map<InetSocketAddress, CompletableFuture<Finding>> questions = new HashMap<>();
+    private final Map<InetSocketAddress, CompletableFuture<Server>> questions = new ConcurrentHashMap<>();
 
     /**
      * The state of a server.
@@ -38,32 +39,29 @@ public final class ZooKeeperRoles {
         return servers.stream().map(CompletableFuture::join).toList();
     }
 
+    /** Callers share an open question. So a server takes one thread at most, even if the lookup of its name hangs. */
     private CompletableFuture<Server> server(InetSocketAddress address) {
+        return questions.computeIfAbsent(address, this::ask);
+    }
+
+    private CompletableFuture<Server> ask(InetSocketAddress address) {
         String name = address.getHostString() + ":" + address.getPort();
-        return ask(address)
-                .exceptionally(failure -> Finding.silent(failure.getCause().getMessage()))
-                .completeOnTimeout(Finding.silent(name + " does not answer"), timeoutMs, TimeUnit.MILLISECONDS)
+        CompletableFuture<Finding> answer = new CompletableFuture<>();
+        Thread thread = new Thread(() -> look(address, answer), "zookeeper-role");
+        thread.setDaemon(true);
+        thread.start();
+        return answer.completeOnTimeout(Finding.silent(name + " does not answer"), timeoutMs, TimeUnit.MILLISECONDS)
                 .thenApply(finding -> new Server(name, finding.role(), finding.answers(), finding.reason()));
     }
 
-    /** Callers share an open question. So a server takes one thread at most, even if the lookup of its name hangs. */
-    private synchronized CompletableFuture<Finding> ask(InetSocketAddress address) {
-        return questions.compute(
-                address,
-                (same, open) -> open != null && !open.isDone()
-                        ? open
-                        : CompletableFuture.supplyAsync(() -> look(address), ZooKeeperRoles::runInThread));
-    }
-
-    private Finding look(InetSocketAddress address) {
-        // A new probe reads renewed certificates. Its time limit is longer, because it would blame TLS for a silent
-        // server.
-        return new ZooKeeperProbe(connect, ClientSettings.of(config)).look(address, 2 * timeoutMs);
-    }
-
-    private static void runInThread(Runnable work) {
-        Thread thread = new Thread(work, "zookeeper-role");
-        thread.setDaemon(true);
-        thread.start();
+    private void look(InetSocketAddress address, CompletableFuture<Finding> answer) {
+        try {
+            // A new probe reads renewed certificates. It waits longer, because it takes silence for another protocol.
+            answer.complete(new ZooKeeperProbe(connect, ClientSettings.of(config)).look(address, 2 * timeoutMs));
+        } catch (CoordinationException e) {
+            answer.complete(Finding.silent(e.getMessage()));
+        } finally {
+            questions.remove(address);
+        }
     }
 }
