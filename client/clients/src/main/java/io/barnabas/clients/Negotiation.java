@@ -1,5 +1,6 @@
 package io.barnabas.clients;
 
+import io.barnabas.common.AppInfo;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiKeys;
@@ -11,9 +12,8 @@ import io.barnabas.common.protocol.SchemaException;
 import java.nio.ByteBuffer;
 
 /** Asks a node for its supported versions. This is the first request on every connection (KIP-35, KIP-511). */
-final class Negotiation {
+public final class Negotiation {
     private static final String SOFTWARE_NAME = "barnabas-java";
-    private static final String SOFTWARE_VERSION = "0.1.0";
     private static final int ERROR_CODE_AT = Integer.BYTES;
 
     private Negotiation() {}
@@ -30,11 +30,12 @@ final class Negotiation {
         return VersionRange.of(ApiKeys.API_VERSIONS).max();
     }
 
-    static ApiMessage request(short version) {
+    /** Returns an ApiVersions request in that version. From version 3 on, it names this library and its release. */
+    public static ApiMessage request(short version) {
         ApiVersionsRequestData request = new ApiVersionsRequestData();
         return version < 3
                 ? request
-                : request.setClientSoftwareName(SOFTWARE_NAME).setClientSoftwareVersion(SOFTWARE_VERSION);
+                : request.setClientSoftwareName(SOFTWARE_NAME).setClientSoftwareVersion(AppInfo.barnabasVersion());
     }
 
     /** A node that does not support the request's version answers in version 0, which every client can read. */

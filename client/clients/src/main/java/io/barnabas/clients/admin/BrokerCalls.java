@@ -1,9 +1,9 @@
 package io.barnabas.clients.admin;
 
+import io.barnabas.clients.Negotiation;
 import io.barnabas.clients.admin.AdminCall.Question;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
@@ -24,9 +24,6 @@ import java.util.function.Consumer;
 
 /** Calls that a specific broker answers about itself. */
 final class BrokerCalls {
-    private static final String CLIENT_NAME = "barnabas-java";
-    private static final String CLIENT_VERSION = "0.1.0";
-
     private final Consumer<AdminCall> submit;
 
     BrokerCalls(Consumer<AdminCall> submit) {
@@ -188,11 +185,7 @@ final class BrokerCalls {
     private static Question versionsQuestion() {
         return new Question(
                 ApiKeys.API_VERSIONS,
-                version -> version < 3
-                        ? new ApiVersionsRequestData()
-                        : new ApiVersionsRequestData()
-                                .setClientSoftwareName(CLIENT_NAME)
-                                .setClientSoftwareVersion(CLIENT_VERSION),
+                Negotiation::request,
                 ApiVersionsResponseData::new);
     }
 
