@@ -13,7 +13,7 @@
   <artifactId>barnabas-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Barnabas :: Distribution</name>
-  <description>Gathers the jars a checkout's bin/ runs on, and packs the tarball: bin/ config/ libs/.</description>
+  <description>Gathers the jars a checkout's bin/ runs on, and packs the tarball.</description>
 
   <dependencies>
     <dependency>

@@ -20,8 +20,28 @@
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
+        <include>NOTICE</include>
+        <include>licenses/</include>
         <include>README.md</include>
+        <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
+        <include>docs/</include>
+        <include>client/examples/</include>
       </includes>
+      <excludes>
+        <exclude>client/examples/*/target/</exclude>
+        <exclude>client/examples/*/__pycache__/</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>scripts</outputDirectory>
+      <includes>
+        <include>cluster</include>
+        <include>drill-failover</include>
+      </includes>
+      <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}</directory>

@@ -1,5 +1,5 @@
 /**
  * Runs a whole cluster and its clients on one thread, determined by a seed. The production code runs in a simulated environment.
- * See the module's README.
+ * See docs/simulation.md.
  */
 package io.barnabas.simulation;
