@@ -13,6 +13,11 @@
   <artifactId>barnabas-clients</artifactId>
   <packaging>jar</packaging>
   <name>Barnabas :: Client :: Clients</name>
+  <description>A producer, a consumer and an admin client for Barnabas and Apache Kafka.</description>
+
+  <properties>
+    <publish.phase>${library.phase}</publish.phase>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -13,8 +13,10 @@
   <artifactId>barnabas-protocol</artifactId>
   <packaging>jar</packaging>
   <name>Barnabas :: Client :: Protocol</name>
+  <description>The messages, record batches and security of Apache Kafka's protocol. barnabas-clients needs it.</description>
 
   <properties>
+    <publish.phase>${library.phase}</publish.phase>
     <tests.forks>2</tests.forks>
     <message.specs>${project.build.directory}/message-specs</message.specs>
     <message.sources>${project.build.directory}/generated-sources/messages</message.sources>

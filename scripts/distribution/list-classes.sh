@@ -152,5 +152,8 @@ for role in zookeeper broker registry tool; do
   [ -s "$libs/cds/$role.classlist" ] || fail "no class list of the role $role was written"
 done
 
+# No two runs record the same lists. To build a release again, scripts/release supplies those of its first build.
+[ -z "${BARNABAS_CLASS_LISTS-}" ] || cp "$BARNABAS_CLASS_LISTS"/*.classlist "$libs/cds" || fail "the given lists cannot be copied"
+
 # Makes the archives for the JDK of the build, so that even the first command starts fast. Other JDKs get theirs on demand.
 "$bin/kafka-run-class.sh" -cds > "$work/cds.out" 2>&1 || fail "the class-data archives cannot be made"

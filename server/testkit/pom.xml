@@ -16,8 +16,10 @@
   <description>A Kafka cluster inside the JVM of a test. The jar contains the broker, so it has no dependencies.</description>
 
   <properties>
+    <publish.phase>${library.phase}</publish.phase>
     <broker.libs>${project.build.directory}/broker-libs</broker.libs>
     <broker.classes>${project.build.outputDirectory}/META-INF/barnabas-broker</broker.classes>
+    <broker.licences>${project.build.directory}/broker-licences</broker.licences>
   </properties>
 
   <!-- All of these are "provided", so that nothing gets onto the class path of a user's tests. -->
@@ -57,7 +59,32 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
+          <execution>
+            <!-- A folder for each library, because these files have the same names in all jars. -->
+            <id>gather-licences</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <excludeGroupIds>io.barnabas,org.junit.jupiter,org.junit.platform,org.opentest4j,org.apiguardian</excludeGroupIds>
+              <includes>META-INF/*LICENSE*,META-INF/*NOTICE*</includes>
+              <outputDirectory>${broker.licences}</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <!-- The jar contains the broker, which is not published by itself. -->
+          <pomElements>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -102,6 +129,10 @@
                     <identitymapper/>
                   </firstmatchmapper>
                 </unzip>
+                <copy todir="${project.build.outputDirectory}/META-INF/licenses" includeEmptyDirs="false">
+                  <fileset dir="${project.basedir}/../../licenses"/>
+                  <fileset dir="${broker.licences}"/>
+                </copy>
               </target>
             </configuration>
           </execution>

@@ -3,23 +3,40 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Writes the SBOM of a component. It inherits the component's versions, which ours must not replace. -->
-  <parent>
-    <groupId>io.barnabas.components</groupId>
-    <artifactId>connect</artifactId>
-    <version>1</version>
-    <relativePath>../../../config/components/connect.xml</relativePath>
-  </parent>
-
+  <!-- Writes the SBOM of a component. The other files here inherit from it. Our root is not its parent, because it has other versions. -->
+  <groupId>io.barnabas.components</groupId>
   <artifactId>component-connect</artifactId>
+  <version>1</version>
   <packaging>pom</packaging>
 
   <properties>
+    <component>connect</component>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.barnabas.components</groupId>
+        <artifactId>${component}</artifactId>
+        <version>1</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.barnabas.components</groupId>
+      <artifactId>${component}</artifactId>
+      <version>1</version>
+      <type>pom</type>
+    </dependency>
+  </dependencies>
+
   <build>
-    <directory>${project.basedir}/target/connect</directory>
+    <directory>${project.basedir}/target/${component}</directory>
     <plugins>
       <plugin>
         <groupId>org.cyclonedx</groupId>

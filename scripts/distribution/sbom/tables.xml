@@ -3,42 +3,17 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Writes the SBOM of a component. It inherits the component's versions, which ours must not replace. -->
   <parent>
     <groupId>io.barnabas.components</groupId>
-    <artifactId>tables</artifactId>
+    <artifactId>component-connect</artifactId>
     <version>1</version>
-    <relativePath>../../../config/components/tables.xml</relativePath>
+    <relativePath>connect.xml</relativePath>
   </parent>
 
   <artifactId>component-tables</artifactId>
   <packaging>pom</packaging>
 
   <properties>
-    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <component>tables</component>
   </properties>
-
-  <build>
-    <directory>${project.basedir}/target/tables</directory>
-    <plugins>
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <configuration>
-              <outputFormat>json</outputFormat>
-              <outputName>sbom.cdx</outputName>
-              <includeBomSerialNumber>false</includeBomSerialNumber>
-              <skipAttach>true</skipAttach>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

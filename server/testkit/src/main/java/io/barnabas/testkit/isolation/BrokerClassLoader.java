@@ -72,7 +72,10 @@ public final class BrokerClassLoader extends ClassLoader {
             cluster.createTopic("startup", 1, 1, Map.of());
         }
         BrokerClassLoader loader = Holder.INSTANCE;
-        List<String> names = List.copyOf(loader.loaded);
+        // No two runs load the same classes. To build a release again, scripts/release supplies the list of its first build.
+        String given = System.getenv("BARNABAS_CLASS_LISTS");
+        List<String> names =
+                given == null ? List.copyOf(loader.loaded) : StartupClasses.names(Path.of(given, StartupClasses.FILE));
         Path folder = Path.of(args[0], FOLDER);
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(folder.resolve(StartupClasses.FILE)))) {
             StartupClasses.write(file, names, name -> loader.read(fileOf(name)));
