@@ -25,6 +25,7 @@
     <module>testkit</module>
     <module>conformance</module>
     <module>stack</module>
+    <module>release</module>
   </modules>
 
   <properties>
