@@ -183,10 +183,7 @@ final class BrokerCalls {
     }
 
     private static Question versionsQuestion() {
-        return new Question(
-                ApiKeys.API_VERSIONS,
-                Negotiation::request,
-                ApiVersionsResponseData::new);
+        return new Question(ApiKeys.API_VERSIONS, Negotiation::request, ApiVersionsResponseData::new);
     }
 
     private static BrokerApiVersions versions(ApiVersionsResponseData response) {

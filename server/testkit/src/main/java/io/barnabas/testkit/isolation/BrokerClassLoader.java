@@ -72,7 +72,8 @@ public final class BrokerClassLoader extends ClassLoader {
             cluster.createTopic("startup", 1, 1, Map.of());
         }
         BrokerClassLoader loader = Holder.INSTANCE;
-        // No two runs load the same classes. To build a release again, scripts/release supplies the list of its first build.
+        // No two runs load the same classes. To build a release again, scripts/release supplies the list of its first
+        // build.
         String given = System.getenv("BARNABAS_CLASS_LISTS");
         List<String> names =
                 given == null ? List.copyOf(loader.loaded) : StartupClasses.names(Path.of(given, StartupClasses.FILE));

@@ -33,7 +33,8 @@ class RepositoryIT {
 
     @Test
     void shouldBuildAndTestAnApplication(@TempDir Path work) throws IOException {
-        // Given: an empty local repository. What this build has downloaded replaces Maven Central, so no network is needed.
+        // Given: an empty local repository. What this build has downloaded replaces Maven Central, so no network is
+        // needed.
         run(work, "cp", "-R", CHECKOUT.resolve("tests/release/application"), work);
         Path settings = Files.writeString(
                 work.resolve("settings.xml"),
@@ -42,7 +43,10 @@ class RepositoryIT {
                   <localRepository>%s</localRepository>
                   <mirrors><mirror><id>downloads</id><mirrorOf>central</mirrorOf><url>%s</url></mirror></mirrors>
                 </settings>
-                """.formatted(work.resolve("local"), Path.of(System.getProperty("maven.downloads")).toUri()));
+                """
+                        .formatted(
+                                work.resolve("local"),
+                                Path.of(System.getProperty("maven.downloads")).toUri()));
 
         // When
         String output = run(
@@ -66,7 +70,8 @@ class RepositoryIT {
         assertEquals(3, poms.size());
         for (Path pom : poms) {
             String text = Files.readString(pom);
-            List.of("<name>Barnabas", "<description>", "<license>").forEach(part -> assertTrue(text.contains(part), text));
+            List.of("<name>Barnabas", "<description>", "<license>")
+                    .forEach(part -> assertTrue(text.contains(part), text));
             List.of("<parent>", "${", "barnabas-broker").forEach(part -> assertFalse(text.contains(part), text));
         }
     }
@@ -81,7 +86,8 @@ class RepositoryIT {
     @Test
     void shouldHaveTheLicencesOfItsLibrariesInTheTestKit() throws IOException {
         // Given
-        List<String> expected = new ArrayList<>(List.of(CHECKOUT.resolve("licenses").toFile().list()));
+        List<String> expected =
+                new ArrayList<>(List.of(CHECKOUT.resolve("licenses").toFile().list()));
         for (Path jar : files(Build.TEST_KIT.resolveSibling("broker-libs"), ".jar")) {
             String folder = jar.getFileName().toString().replace(".jar", "-jar/");
             if (!folder.startsWith("barnabas-")) {

@@ -50,7 +50,8 @@ class TarballIT {
             for (String link : find("]\\((?!https?:)([^)\\s]+)\\)", Files.readString(page))) {
                 String[] parts = link.split("#", 2);
                 Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-                if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
+                if (!Files.exists(target)
+                        || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
                     dead.add(top.relativize(page) + ": " + link);
                 }
             }
@@ -72,15 +73,15 @@ class TarballIT {
         String usage = Files.readString(top.resolve("bin/barnabas"));
         for (Path page : pages) {
             String text = Files.readString(page);
-            List<String> names = new ArrayList<>(find("(?<![\\w/.-])((?:bin|config|scripts)/[\\w./-]*\\w)(?![\\w-]*[*A-Z])", text));
+            List<String> names =
+                    new ArrayList<>(find("(?<![\\w/.-])((?:bin|config|scripts)/[\\w./-]*\\w)(?![\\w-]*[*A-Z])", text));
             find("(?<![\\w.*-])(\\w[\\w-]*\\.(?:sh|bat))\\b", text).stream()
                     .filter(name -> !FOREIGN_SCRIPTS.contains(name))
                     .forEach(name -> names.add((name.endsWith(".bat") ? "bin/windows/" : "bin/") + name));
             names.removeIf(name -> Files.exists(top.resolve(name)));
             // A page may name the scripts of contributors, if it says that they need a checkout.
-            names.removeIf(name -> name.startsWith("scripts/")
-                    && text.contains("a checkout")
-                    && Files.exists(CHECKOUT.resolve(name)));
+            names.removeIf(name ->
+                    name.startsWith("scripts/") && text.contains("a checkout") && Files.exists(CHECKOUT.resolve(name)));
             find("(?:bin/|`)(barnabas [a-z]+)", text).stream()
                     .filter(command -> !usage.contains("#   " + command))
                     .forEach(names::add);
@@ -104,7 +105,9 @@ class TarballIT {
             List<String> artifacts = find("`(.*?)`", row.split("\\|", 3)[1]);
             listed.addAll(artifacts);
             if (!row.contains("](")) {
-                List<Path> own = jars.stream().filter(jar -> artifacts.contains(artifactOf(jar))).toList();
+                List<Path> own = jars.stream()
+                        .filter(jar -> artifacts.contains(artifactOf(jar)))
+                        .toList();
                 assertTrue(!own.isEmpty(), "no link to a licence: " + row);
                 for (Path jar : own) {
                     assertTrue(!Build.licences(jar).isEmpty(), jar + " has no licence");
@@ -157,7 +160,18 @@ class TarballIT {
         Path cluster = top.resolve("scripts/cluster");
         String http = "barnabas.http.listener=127.0.0.1:" + Ports.free();
         try {
-            String status = run(top, "env", "BARNABAS_NO_CDS=1", cluster, 1, "--port", Ports.free(), "--zookeeper-port", Ports.free(), "--override", http);
+            String status = run(
+                    top,
+                    "env",
+                    "BARNABAS_NO_CDS=1",
+                    cluster,
+                    1,
+                    "--port",
+                    Ports.free(),
+                    "--zookeeper-port",
+                    Ports.free(),
+                    "--override",
+                    http);
 
             assertTrue(status.contains("registered  [1]"), status);
         } finally {
