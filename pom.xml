@@ -627,7 +627,6 @@
                   <use>false</use>
                   <legacyMode>true</legacyMode>
                   <detectOfflineLinks>false</detectOfflineLinks>
-                  <excludePackageNames>io.barnabas.testkit.*</excludePackageNames>
                 </configuration>
               </execution>
             </executions>
