@@ -21,7 +21,6 @@
       <includes>
         <include>LICENSE</include>
         <include>NOTICE</include>
-        <include>licenses/</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>

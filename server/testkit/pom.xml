@@ -130,7 +130,7 @@
                   </firstmatchmapper>
                 </unzip>
                 <copy todir="${project.build.outputDirectory}/META-INF/licenses" includeEmptyDirs="false">
-                  <fileset dir="${project.basedir}/../../licenses"/>
+                  <fileset dir="${project.basedir}/../../docs/licenses"/>
                   <fileset dir="${broker.licences}"/>
                 </copy>
               </target>

@@ -101,7 +101,7 @@ class TarballIT {
 
         // When
         Set<String> listed = new TreeSet<>();
-        for (String row : find("(?m)^(\\| `.*)", Files.readString(top.resolve("licenses/README.md")))) {
+        for (String row : find("(?m)^(\\| `.*)", Files.readString(top.resolve("docs/licenses/README.md")))) {
             List<String> artifacts = find("`(.*?)`", row.split("\\|", 3)[1]);
             listed.addAll(artifacts);
             if (!row.contains("](")) {
@@ -116,7 +116,7 @@ class TarballIT {
         }
 
         // Then
-        assertEquals(bundled, listed, "licenses/README.md");
+        assertEquals(bundled, listed, "docs/licenses/README.md");
         assertTrue(Files.exists(top.resolve("NOTICE")));
     }
 
