@@ -86,8 +86,8 @@ class RepositoryIT {
     @Test
     void shouldHaveTheLicencesOfItsLibrariesInTheTestKit() throws IOException {
         // Given
-        List<String> expected =
-                new ArrayList<>(List.of(CHECKOUT.resolve("docs/licenses").toFile().list()));
+        List<String> expected = new ArrayList<>(
+                List.of(CHECKOUT.resolve("docs/licenses").toFile().list()));
         for (Path jar : files(Build.TEST_KIT.resolveSibling("broker-libs"), ".jar")) {
             String folder = jar.getFileName().toString().replace(".jar", "-jar/");
             if (!folder.startsWith("barnabas-")) {
