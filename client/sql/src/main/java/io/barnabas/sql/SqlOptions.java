@@ -123,14 +123,24 @@ final class SqlOptions {
         return texts;
     }
 
-    /** The settings of the clients. Options override the files. */
-    Map<String, String> clientSettings() throws IOException {
+    /** Whether the user gave the address of a registry. */
+    boolean hasRegistry() throws IOException {
+        return schemaRegistry != null || files().containsKey("schema.registry.url");
+    }
+
+    private Properties files() throws IOException {
         Properties files = new Properties();
         for (Path file : commandConfigs) {
             try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
                 files.load(reader);
             }
         }
+        return files;
+    }
+
+    /** The settings of the clients. Options override the files. */
+    Map<String, String> clientSettings() throws IOException {
+        Properties files = files();
         Map<String, String> settings = new HashMap<>();
         settings.put("bootstrap.servers", "localhost:9092");
         settings.put("schema.registry.url", "http://localhost:8081");

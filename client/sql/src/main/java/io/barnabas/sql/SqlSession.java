@@ -7,16 +7,23 @@ import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.planner.InterimWindows;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.PlannerConfig;
+import org.apache.flink.table.api.TableConfig;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.TableException;
 import org.apache.flink.table.api.TableResult;
+import org.apache.flink.table.api.ValidationException;
+import org.apache.flink.table.api.config.TableConfigOptions;
+import org.apache.flink.table.api.config.TableConfigOptions.ColumnExpansionStrategy;
 import org.apache.flink.table.types.logical.RowType;
 
 /** Plans and starts statements. */
@@ -24,6 +31,8 @@ final class SqlSession implements AutoCloseable {
     private static final Pattern NEW_TABLE = Pattern.compile(
             "\\s*INSERT\\s+INTO\\s+(?:`([^`]+)`|(\\w+))\\s+(?=SELECT|WITH|VALUES|TABLE)(.*)",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern TARGET =
+            Pattern.compile("\\bINSERT\\s+INTO\\s+(`[^`]+`|\\w+)", Pattern.CASE_INSENSITIVE);
     private static final Pattern FIRST_WORD =
             Pattern.compile("(?:\\s|--[^\n]*\n|/\\*.*?\\*/|\\()*(\\w*)", Pattern.DOTALL);
 
@@ -36,6 +45,7 @@ final class SqlSession implements AutoCloseable {
     private final TableEnvironment environment;
     private final PlannerConfig finalResults;
     private final PlannerConfig interimResults;
+    private final WindowStatements windows;
 
     /** What a statement does. */
     enum Kind {
@@ -59,7 +69,7 @@ final class SqlSession implements AutoCloseable {
         Map<String, String> client = options.clientSettings();
         ConnectorSettings settings = new ConnectorSettings(
                 client,
-                new Registry(client, Duration.ofSeconds(options.registryWaitSeconds)),
+                new Registry(client, Duration.ofSeconds(options.registryWaitSeconds), options.hasRegistry()),
                 options.latest ? ConnectorSettings.Start.LATEST : ConnectorSettings.Start.BEGINNING,
                 options.untilNow,
                 EMPTY_FOR_FINAL);
@@ -70,6 +80,7 @@ final class SqlSession implements AutoCloseable {
                 .build());
         environment.registerCatalog(TopicCatalog.NAME, catalog);
         environment.useCatalog(TopicCatalog.NAME);
+        windows = new WindowStatements(!options.untilNow);
         finalResults = environment.getConfig().getPlannerConfig();
         interimResults = options.untilNow ? finalResults : InterimWindows.plannerConfig(environment.getConfig());
     }
@@ -77,9 +88,32 @@ final class SqlSession implements AutoCloseable {
     /** Starts a statement. Its result may have endless rows. */
     TableResult execute(String statement) {
         catalog.refresh();
+        catalog.setTargets(TARGET.matcher(statement)
+                .results()
+                .map(target -> target.group(1).replace("`", ""))
+                .collect(Collectors.toSet()));
+        boolean hasWindows = windows.mayHaveWindows(statement);
+        try {
+            return execute(statement, hasWindows);
+        } catch (TableException | ValidationException e) {
+            if (hasWindows || !SqlErrors.needsEventTime(e)) {
+                throw e;
+            }
+            return execute(statement, true);
+        }
+    }
+
+    /** The topics whose {@code ts} has only milliseconds in the last statement, although their records have more. */
+    Set<String> cutTimes() {
+        return catalog.cutTimes();
+    }
+
+    private TableResult execute(String statement, boolean forWindows) {
+        catalog.setForWindows(forWindows);
         Kind kind = Kind.of(statement);
         if (kind == Kind.INSERT) {
             declareNewTopic(statement);
+            return insert(statement);
         }
         if (kind != Kind.QUERY) {
             return executeForFinalResults(statement);
@@ -94,19 +128,41 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
+    /** {@code SELECT *} has the column {@code ts} also if the records do not. It is left out if the target has no place for it. */
+    private TableResult insert(String statement) {
+        try {
+            return executeForFinalResults(statement);
+        } catch (ValidationException e) {
+            if (!SqlErrors.hasOtherColumnCount(e)) {
+                throw e;
+            }
+            TableConfig config = environment.getConfig();
+            List<ColumnExpansionStrategy> usual = config.get(TableConfigOptions.TABLE_COLUMN_EXPANSION_STRATEGY);
+            config.set(TableConfigOptions.TABLE_COLUMN_EXPANSION_STRATEGY, List.of(ColumnExpansionStrategy.values()));
+            try {
+                return executeForFinalResults(statement);
+            } catch (ValidationException again) {
+                throw SqlErrors.hasOtherColumnCount(again) ? e : again;
+            } finally {
+                config.set(TableConfigOptions.TABLE_COLUMN_EXPANSION_STRATEGY, usual);
+            }
+        }
+    }
+
     private TableResult executeForFinalResults(String statement) {
         catalog.setEmptyFor(EMPTY_FOR_FINAL);
         environment.getConfig().setPlannerConfig(finalResults);
         return environment.executeSql(statement);
     }
 
-    /** A topic without records gets the columns of the first query that writes to it. */
+    /** A topic without records and without a subject gets the columns of the first query that writes to it. */
     private void declareNewTopic(String insert) {
         Matcher parts = NEW_TABLE.matcher(insert);
         if (!parts.matches()) {
             return;
         }
         String topic = parts.group(1) == null ? parts.group(2) : parts.group(1);
+        catalog.createIfRegistered(topic);
         if (catalog.hasColumns(topic)) {
             return;
         }

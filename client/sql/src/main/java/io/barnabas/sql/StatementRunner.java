@@ -63,6 +63,10 @@ final class StatementRunner {
     void run(String statement) throws Exception {
         SqlSession.Kind kind = SqlSession.Kind.of(statement);
         TableResult result = start(statement);
+        for (String topic : session.cutTimes()) {
+            err.println("In this statement, ts of " + topic
+                    + " is cut to milliseconds, because Flink needs that for event time.");
+        }
         if (kind == SqlSession.Kind.INSERT) {
             insert(result.getJobClient().orElseThrow());
         } else if (result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT) {
@@ -158,7 +162,7 @@ final class StatementRunner {
             if (skipped.misfits() > 0) {
                 err.println("Fields of " + topic
                         + " that are NULL because their values do not have the type of the column: " + skipped.misfits()
-                        + ".");
+                        + ", in " + String.join(", ", skipped.columns()) + ".");
             }
         });
     }

@@ -32,4 +32,13 @@ class SqlErrorsTest {
                 "/ by zero",
                 SqlErrors.explain(new IllegalStateException("Job failed", new ArithmeticException("/ by zero"))));
     }
+
+    @Test
+    void shouldNameTheColumnsThatDiffer() {
+        assertEquals(
+                "The query has 3 columns, but the table has 2. Only in the query: [x, ts]. Only in the table: [y]",
+                SqlErrors.explain(new IllegalStateException("Cause: Different number of columns.\n\n"
+                        + "Query schema: [a: DECIMAL(4, 2), x: ROW<`b` INT, `c` INT>, ts: INT]\n"
+                        + "Sink schema:  [a: DECIMAL(4, 2), y: INT]")));
+    }
 }

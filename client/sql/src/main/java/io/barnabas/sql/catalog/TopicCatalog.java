@@ -1,5 +1,6 @@
 package io.barnabas.sql.catalog;
 
+import io.barnabas.schema.SchemaId;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.connector.RecordColumn;
 import io.barnabas.sql.connector.TopicTableFactory;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.catalog.CatalogBaseTable;
 import org.apache.flink.table.catalog.CatalogTable;
@@ -45,6 +47,9 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     private final Map<String, TopicFormat> declared = new HashMap<>();
 
     private Set<String> names;
+    private Set<String> targets = Set.of();
+    private boolean forWindows;
+    private final Set<String> cutTimes = new TreeSet<>();
 
     /** @param maxDelay how much later than others an event may arrive and still count in a window that has ended */
     public TopicCatalog(Topics topics, ConnectorSettings settings, Duration maxDelay) {
@@ -66,6 +71,22 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         settings = settings.withEmptyFor(time);
     }
 
+    /** Sets the topics to which the next statement writes. */
+    public void setTargets(Set<String> targets) {
+        this.targets = targets;
+    }
+
+    /** Sets whether, in the next statement, each {@code ts} must be able to drive windows, even if it loses digits. */
+    public void setForWindows(boolean forWindows) {
+        this.forWindows = forWindows;
+        cutTimes.clear();
+    }
+
+    /** The topics whose {@code ts} has lost digits since {@link #setForWindows}. */
+    public Set<String> cutTimes() {
+        return cutTimes;
+    }
+
     private Set<String> names() {
         if (names == null) {
             names = topics.names();
@@ -73,32 +94,58 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         return names;
     }
 
-    /** Whether the columns of a topic are known from its records or from a declaration. */
+    /** Whether the columns of a topic are known from its records, a declaration or its subject. */
     public boolean hasColumns(String topic) {
         return names().contains(topic) && format(topic) != null;
     }
 
-    private TopicFormat format(String topic) {
-        TopicFormat known = formats.get(topic);
-        if (known != null) {
-            return known;
-        }
-        List<byte[]> values = topics.sample(topic);
-        if (values.isEmpty()) {
-            return declared.get(topic);
-        }
-        try {
-            TopicFormat format = detector.detect(values);
-            formats.put(topic, format);
-            return format;
-        } catch (IOException e) {
-            throw new UnreadableTopicException(topic, e);
+    /** Creates a topic that does not exist but has a subject. */
+    public void createIfRegistered(String topic) {
+        if (!names().contains(topic) && format(topic) != null) {
+            topics.create(topic);
+            names = null;
         }
     }
 
+    private TopicFormat format(String topic) {
+        if (!formats.containsKey(topic)) {
+            try {
+                formats.put(topic, detect(topic));
+            } catch (IOException e) {
+                throw new UnreadableTopicException(topic, e);
+            }
+        }
+        return formats.get(topic);
+    }
+
+    private TopicFormat detect(String topic) throws IOException {
+        String subject = topic + "-value";
+        List<byte[]> values = sample(topic);
+        if (!values.isEmpty()) {
+            return detector.detect(values, id -> settings.registry().newer(subject, id));
+        }
+        if (declared.containsKey(topic)) {
+            return declared.get(topic);
+        }
+        SchemaId latest = settings.registry().latest(subject);
+        return latest == null ? null : detector.ofSchema(latest);
+    }
+
+    private List<byte[]> sample(String topic) {
+        return names().contains(topic) ? topics.sample(topic) : List.of();
+    }
+
+    /** The format as the current statement needs it. */
     private TopicFormat formatOrText(String topic) {
         TopicFormat format = format(topic);
-        return format == null ? TopicFormat.text() : format;
+        if (format == null) {
+            return TopicFormat.text();
+        }
+        if (forWindows && format.hasFineTime()) {
+            cutTimes.add(topic);
+            format = format.forWindows();
+        }
+        return targets.contains(topic) ? format.withWideDecimals() : format;
     }
 
     @Override
@@ -148,7 +195,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         String time = TopicFormat.TIME_FIELD;
         if (!fields.contains(time)) {
             schema.columnByMetadata(time, RecordColumn.TIME.type(), RecordColumn.TIME.columnName(), true);
-        } else if (format.timeIndex() < 0) {
+        } else if (format.timeIndex() < 0 || format.hasFineTime()) {
             time = RecordColumn.TIMESTAMP.columnName();
         }
         return schema.watermark(time, "`" + time + "` - " + interval(maxDelay)).build();
@@ -170,7 +217,9 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         if (table.getOptions().containsKey("connector")) {
             throw new CatalogException("Only topics are tables here. Use CREATE TEMPORARY TABLE for another connector");
         }
-        if (hasColumns(path.getObjectName())) {
+        // A subject is no obstacle: the registry decides whether the new version fits it.
+        if ((isTopic(path) && declared.containsKey(path.getObjectName()))
+                || !sample(path.getObjectName()).isEmpty()) {
             if (ignoreIfExists) {
                 return;
             }

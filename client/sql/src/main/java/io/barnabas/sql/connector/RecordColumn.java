@@ -1,13 +1,12 @@
 package io.barnabas.sql.connector;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.data.GenericMapData;
 import org.apache.flink.table.data.StringData;
@@ -18,22 +17,22 @@ import org.apache.kafka.common.header.Header;
 
 /** The columns for the parts of a record other than its value. */
 public enum RecordColumn {
-    KEY("_key", DataTypes.STRING(), record -> text(record.key())),
-    PARTITION("_partition", DataTypes.INT(), ConsumerRecord::partition),
-    OFFSET("_offset", DataTypes.BIGINT(), ConsumerRecord::offset),
-    TIMESTAMP("_timestamp", DataTypes.TIMESTAMP_LTZ(3), RecordColumn::timestamp),
-    HEADERS("_headers", DataTypes.MAP(DataTypes.STRING(), DataTypes.STRING()), RecordColumn::headers),
+    KEY("_key", DataTypes.STRING(), (record, keys) -> StringData.fromString(keys.of(record))),
+    PARTITION("_partition", DataTypes.INT(), (record, keys) -> record.partition()),
+    OFFSET("_offset", DataTypes.BIGINT(), (record, keys) -> record.offset()),
+    TIMESTAMP("_timestamp", DataTypes.TIMESTAMP_LTZ(3), (record, keys) -> timestamp(record)),
+    HEADERS("_headers", DataTypes.MAP(DataTypes.STRING(), DataTypes.STRING()), (record, keys) -> headers(record)),
     /** The column {@code ts} of topics whose values have no such field. Flink allows one column for each name here. */
-    TIME("time", DataTypes.TIMESTAMP_LTZ(3), RecordColumn::timestamp);
+    TIME("time", DataTypes.TIMESTAMP_LTZ(3), (record, keys) -> timestamp(record));
 
     /** The columns that each table has. {@code SELECT *} leaves them out. */
     public static final Set<RecordColumn> HIDDEN = Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(TIME)));
 
     private final String columnName;
     private final DataType type;
-    private final Function<ConsumerRecord<byte[], byte[]>, Object> reader;
+    private final BiFunction<ConsumerRecord<byte[], byte[]>, KeyText, Object> reader;
 
-    RecordColumn(String columnName, DataType type, Function<ConsumerRecord<byte[], byte[]>, Object> reader) {
+    RecordColumn(String columnName, DataType type, BiFunction<ConsumerRecord<byte[], byte[]>, KeyText, Object> reader) {
         this.columnName = columnName;
         this.type = type;
         this.reader = reader;
@@ -49,8 +48,8 @@ public enum RecordColumn {
     }
 
     /** The value as Flink's internal data. */
-    Object read(ConsumerRecord<byte[], byte[]> record) {
-        return reader.apply(record);
+    Object read(ConsumerRecord<byte[], byte[]> record, KeyText keys) {
+        return reader.apply(record, keys);
     }
 
     static RecordColumn of(String columnName) {
@@ -64,14 +63,10 @@ public enum RecordColumn {
         return TimestampData.fromEpochMillis(record.timestamp());
     }
 
-    private static StringData text(byte[] bytes) {
-        return bytes == null ? null : StringData.fromString(new String(bytes, StandardCharsets.UTF_8));
-    }
-
     private static GenericMapData headers(ConsumerRecord<byte[], byte[]> record) {
         Map<StringData, StringData> headers = new HashMap<>();
         for (Header header : record.headers()) {
-            headers.put(StringData.fromString(header.key()), text(header.value()));
+            headers.put(StringData.fromString(header.key()), StringData.fromString(KeyText.ofBytes(header.value())));
         }
         return new GenericMapData(headers);
     }

@@ -6,12 +6,14 @@ import io.barnabas.sql.format.TopicFormat;
 import io.barnabas.sql.format.ValueReader;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.apache.flink.api.common.serialization.DeserializationSchema;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,6 +31,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private final TypeInformation<RowData> type;
 
     private transient ValueReader values;
+    private transient KeyText keys;
     private transient RowData.FieldGetter[] fields;
     private transient Counter skipped;
     private transient Counter misfits;
@@ -45,6 +48,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     @Override
     public void open(DeserializationSchema.InitializationContext context) {
         values = format.newReader(registry::byId);
+        keys = new KeyText(registry::byId, subject -> registry.latest(subject) != null);
         RowType row = format.row();
         fields = new RowData.FieldGetter[row.getFieldCount()];
         for (int i = 0; i < fields.length; i++) {
@@ -65,14 +69,13 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         } catch (IOException e) {
             skipped.inc();
             String place = "offset " + record.offset() + " of partition " + record.partition() + ": " + e.getMessage();
-            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, 0, place));
+            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, 0, Set.of(), place));
             return;
         }
-        int count = values.takeMisfits();
-        if (count > 0) {
+        values.takeMisfits().forEach((column, count) -> {
             misfits.inc(count);
-            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(0, count, null));
-        }
+            SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(0, count, Set.of(column), null));
+        });
         out.collect(row(record, value));
     }
 
@@ -83,11 +86,16 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         }
         int time = format.timeIndex();
         if (time >= 0) {
-            Object eventTime = TimeForm.read(row.getField(time));
-            row.setField(time, eventTime == null ? RecordColumn.timestamp(record) : eventTime);
+            TimestampData exact = TimeForm.read(row.getField(time));
+            if (exact == null) {
+                row.setField(time, RecordColumn.timestamp(record));
+            } else {
+                row.setField(
+                        time, format.hasFineTime() ? exact : TimestampData.fromEpochMillis(exact.getMillisecond()));
+            }
         }
         for (int i = 0; i < recordColumns.size(); i++) {
-            row.setField(fields.length + i, recordColumns.get(i).read(record));
+            row.setField(fields.length + i, recordColumns.get(i).read(record, keys));
         }
         return row;
     }

@@ -46,6 +46,11 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
         if (row.getRowKind() == RowKind.DELETE) {
             return null;
         }
+        if (format.hasFineTime() && !row.isNullAt(format.timeIndex())) {
+            // Flink passes only a time that can drive windows.
+            timestamp =
+                    row.getTimestamp(format.timeIndex(), format.timeDigits()).getMillisecond();
+        }
         Long eventTime = timestamp == null || timestamp < 0 ? null : timestamp;
         byte[] schema = values.schemaHeader();
         List<Header> headers = schema == null ? null : List.of(new RecordHeader(SchemaPrefix.VALUE_HEADER, schema));

@@ -1,6 +1,8 @@
 package io.barnabas.sql.connector;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,11 +16,15 @@ public final class SkippedRecords {
      *
      * @param records the number of skipped records
      * @param misfits the number of fields that became null because their values did not fit the type of the column
+     * @param columns the columns of those fields
      * @param first why the first record was skipped, or null
      */
-    public record Skipped(long records, long misfits, String first) {
+    public record Skipped(long records, long misfits, Set<String> columns, String first) {
         private Skipped plus(Skipped other) {
-            return new Skipped(records + other.records, misfits + other.misfits, first == null ? other.first : first);
+            Set<String> both = new TreeSet<>(columns);
+            both.addAll(other.columns);
+            return new Skipped(
+                    records + other.records, misfits + other.misfits, both, first == null ? other.first : first);
         }
     }
 

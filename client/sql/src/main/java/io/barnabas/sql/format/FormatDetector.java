@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
@@ -40,9 +41,10 @@ public final class FormatDetector {
      * The form of values.
      *
      * @param values at least one, the newest last. The id of a schema is in front, also if the record has it in a header.
+     * @param newer gives a later version of a schema of the values, or null
      * @throws IOException if the values need a schema that cannot be used. The message says why.
      */
-    public TopicFormat detect(List<byte[]> values) throws IOException {
+    public TopicFormat detect(List<byte[]> values, UnaryOperator<SchemaId> newer) throws IOException {
         List<byte[]> prefixed = values.stream().filter(SchemaPrefix::isPresent).toList();
         int plainObjects = objects(values.stream()
                         .filter(value -> !SchemaPrefix.isPresent(value))
@@ -52,7 +54,7 @@ public final class FormatDetector {
         try {
             List<byte[]> known = prefixed.size() < rivals ? List.of() : withKnownSchema(prefixed);
             if (!known.isEmpty() && known.size() >= rivals) {
-                return withTime(ofSchema(mostFrequentType(known)), values);
+                return withTime(ofValues(mostFrequentType(known), newer), values);
             }
         } catch (SchemaRegistryException | RecordFormatException e) {
             throw new IOException("its records have schemas. " + e.getMessage(), e);
@@ -61,6 +63,19 @@ public final class FormatDetector {
         return objects.size() * 2 >= values.size()
                 ? withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null), values)
                 : TopicFormat.text();
+    }
+
+    /**
+     * The form that the values of an empty topic will have.
+     *
+     * @throws IOException if the schema cannot be used. The message says why.
+     */
+    public TopicFormat ofSchema(SchemaId id) throws IOException {
+        try {
+            return ofSchema(id, List.of(0), List.of()).withDeclaredTime();
+        } catch (RecordFormatException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private static List<JsonNode> objects(List<byte[]> values) {
@@ -96,15 +111,18 @@ public final class FormatDetector {
     /** The values whose schemas are versions of the most frequent type. */
     private List<byte[]> mostFrequentType(List<byte[]> values) {
         return values.stream()
-                .collect(Collectors.groupingBy(this::typeName, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        value -> typeName(SchemaPrefix.schemaId(value), value),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .stream()
                 .max(Comparator.comparingInt(List::size))
                 .orElseThrow();
     }
 
-    private String typeName(byte[] value) {
-        ParsedSchema schema = schemas.get(SchemaPrefix.schemaId(value));
+    private String typeName(SchemaId id, byte[] value) {
+        ParsedSchema schema = schemas.get(id);
         return switch (schema.type()) {
             case AVRO -> "Avro " + ((AvroSchema) schema).schema().getName();
             case JSON -> "JSON";
@@ -139,9 +157,23 @@ public final class FormatDetector {
         return newest;
     }
 
-    private TopicFormat ofSchema(List<byte[]> values) throws IOException {
+    private TopicFormat ofValues(List<byte[]> values, UnaryOperator<SchemaId> newer) throws IOException {
         byte[] newest = withNewestSchema(values);
         SchemaId id = SchemaPrefix.schemaId(newest);
+        List<Integer> path = schemas.get(id) instanceof ProtobufSchema ? messagePath(newest) : List.of();
+        SchemaId latest = newer.apply(id);
+        if (latest != null && typeName(latest, newest).equals(typeName(id, newest))) {
+            try {
+                return ofSchema(latest, path, values);
+            } catch (IOException e) {
+                // A version that is no table, and that may have no records, must not hide those of the sample.
+                return ofSchema(id, path, values);
+            }
+        }
+        return ofSchema(id, path, values);
+    }
+
+    private TopicFormat ofSchema(SchemaId id, List<Integer> path, List<byte[]> values) throws IOException {
         ParsedSchema schema = schemas.get(id);
         return switch (schema.type()) {
             case AVRO -> new TopicFormat(TopicFormat.Kind.AVRO, AvroTypes.row(((AvroSchema) schema).schema()), id);
@@ -151,9 +183,8 @@ public final class FormatDetector {
                         TopicFormat.Kind.JSON_SCHEMA, row == null ? JsonTypes.ofObjects(objects(values)) : row, id);
             }
             case PROTOBUF -> {
-                List<Integer> path = messagePath(newest);
                 RowType row = ProtobufRows.row(ProtobufRows.message((ProtobufSchema) schema, path));
-                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, path, null);
+                yield new TopicFormat(TopicFormat.Kind.PROTOBUF, row, id, path);
             }
         };
     }
@@ -168,6 +199,7 @@ public final class FormatDetector {
         RowData.FieldGetter field = RowData.createFieldGetter(row.getTypeAt(index), index);
         ValueReader reader = format.newReader(schemas);
         TimeForm form = null;
+        int digits = TopicFormat.WINDOW_DIGITS;
         for (byte[] value : values) {
             Object time;
             try {
@@ -180,8 +212,9 @@ public final class FormatDetector {
                 if (form == null) {
                     return format;
                 }
+                digits = Math.max(digits, form.digits(time));
             }
         }
-        return format.withTime(form);
+        return form == null ? format : format.withTime(form, digits);
     }
 }

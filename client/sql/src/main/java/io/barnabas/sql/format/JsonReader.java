@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
+import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -28,7 +29,7 @@ final class JsonReader implements ValueReader {
     }
 
     @Override
-    public int takeMisfits() {
+    public Map<String, Integer> takeMisfits() {
         return converter.takeMisfits();
     }
 

@@ -21,20 +21,31 @@ import org.apache.flink.table.types.logical.RowType;
 /** Converts JSON to Flink's internal data. A value that does not fit the type of its column becomes null and is counted. */
 final class JsonToRow {
     private static final int MAX_SCALE = 1000;
+    /** A few bytes can hold a decimal with billions of zeros. */
+    private static final int MAX_PLAIN_SCALE = 100;
 
-    private int misfits;
+    private final Map<String, Integer> misfits = new HashMap<>();
+    /** The column that is being converted. */
+    private String column;
 
-    /** The number of values that did not fit since the last call. */
-    int takeMisfits() {
-        int count = misfits;
-        misfits = 0;
-        return count;
+    /** The number of values that did not fit since the last call, by column. */
+    Map<String, Integer> takeMisfits() {
+        Map<String, Integer> counts = Map.copyOf(misfits);
+        misfits.clear();
+        return counts;
     }
 
     GenericRowData row(RowType type, JsonNode object) {
+        return row(type, object, true);
+    }
+
+    private GenericRowData row(RowType type, JsonNode object, boolean isTable) {
         GenericRowData row = new GenericRowData(type.getFieldCount());
         for (int i = 0; i < type.getFieldCount(); i++) {
             RowType.RowField field = type.getFields().get(i);
+            if (isTable) {
+                column = field.getName();
+            }
             row.setField(i, value(field.getType(), object.get(field.getName())));
         }
         return row;
@@ -46,22 +57,28 @@ final class JsonToRow {
         }
         Object converted =
                 switch (type.getTypeRoot()) {
-                    case VARCHAR, CHAR ->
-                        StringData.fromString(value.isTextual() ? value.textValue() : value.toString());
+                    case VARCHAR, CHAR -> StringData.fromString(text(value));
                     case VARBINARY, BINARY -> bytes(value);
                     case BOOLEAN -> value.isBoolean() ? value.booleanValue() : null;
                     case ARRAY -> value.isArray() ? array((ArrayType) type, value) : null;
                     case MAP -> value.isObject() ? map((MapType) type, value) : null;
                     case DATE -> TimeText.readDate(value.asText());
                     case TIME_WITHOUT_TIME_ZONE -> TimeText.readTime(value.asText());
-                    case ROW -> value.isObject() ? row((RowType) type, value) : null;
+                    case ROW -> value.isObject() ? row((RowType) type, value, false) : null;
                     case TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> TimeText.read(value.asText());
                     default -> value.isNumber() ? number(type, value) : null;
                 };
         if (converted == null) {
-            misfits++;
+            misfits.merge(column, 1, Integer::sum);
         }
         return converted;
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) <= MAX_PLAIN_SCALE) {
+            return value.decimalValue().toPlainString();
+        }
+        return value.isTextual() ? value.textValue() : value.toString();
     }
 
     private static byte[] bytes(JsonNode value) {

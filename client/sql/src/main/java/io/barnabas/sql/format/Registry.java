@@ -6,7 +6,9 @@ import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -15,14 +17,21 @@ import java.util.function.Supplier;
  */
 public final class Registry implements Serializable {
     private static final long serialVersionUID = 1;
+    private static final Set<Integer> NO_SUBJECT_OR_VERSION = Set.of(40_401, 40_402);
+    private static final String PROBE_TIMEOUT_MS = "2000";
 
     private final Map<String, String> settings;
     private final Duration patience;
+    private final boolean isConfigured;
     /** Created on demand, because topics without schemas need no registry. */
     private transient SchemaRegistryClient client;
 
-    /** @param settings of {@link SchemaRegistryClient} */
-    public Registry(Map<String, String> settings, Duration patience) {
+    /**
+     * @param settings of {@link SchemaRegistryClient}
+     * @param isConfigured whether the user gave the address. At the default address, there may be no registry.
+     */
+    public Registry(Map<String, String> settings, Duration patience, boolean isConfigured) {
+        this.isConfigured = isConfigured;
         this.settings = Map.copyOf(settings);
         this.patience = patience;
     }
@@ -40,6 +49,44 @@ public final class Registry implements Serializable {
     /** @see SchemaRegistryClient#register */
     public SchemaId register(String subject, SchemaText schema) {
         return SchemaId.of(ask(() -> client().register(subject, schema)));
+    }
+
+    /** The latest version of a subject, or null if it has none. Only a configured registry is waited for, and has to answer. */
+    public SchemaId latest(String subject) {
+        try {
+            return SchemaId.of(ask(() -> (isConfigured ? client() : probe()).latest(subject))
+                    .id());
+        } catch (SchemaRegistryException e) {
+            if (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode())) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    /** The latest version of a subject if the schema is an earlier one, or else null. */
+    public SchemaId newer(String subject, SchemaId schema) {
+        try {
+            SchemaRegistryClient.RegisteredSchema latest = client().latest(subject);
+            if (SchemaId.of(latest.id()).equals(schema)) {
+                return null;
+            }
+            Integer version = client().versionOf(subject, client().byId(schema));
+            return version != null && version < latest.version() ? SchemaId.of(latest.id()) : null;
+        } catch (SchemaRegistryException e) {
+            if (e.isRetriable()) {
+                throw e;
+            }
+            // There is no such subject, or the user may read only schemas by their ids.
+            return null;
+        }
+    }
+
+    private SchemaRegistryClient probe() {
+        Map<String, String> impatient = new HashMap<>(settings);
+        impatient.putIfAbsent("http.connect.timeout.ms", PROBE_TIMEOUT_MS);
+        impatient.putIfAbsent("http.read.timeout.ms", PROBE_TIMEOUT_MS);
+        return new SchemaRegistryClient(impatient);
     }
 
     /** A refusal can be a single word, which does not say who refuses. */

@@ -1,9 +1,13 @@
 package io.barnabas.sql.format;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -17,8 +21,20 @@ import org.apache.flink.types.Row;
 /** Converts the values of Flink's results to JSON. Times are text as in ISO 8601, and bytes are in Base64. */
 public final class RowToJson {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final JsonMapper WRITER = JsonMapper.builder()
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+            .build();
 
     private RowToJson() {}
+
+    /** The text of what this class returns. Decimals have no exponent. */
+    public static String text(JsonNode json) {
+        try {
+            return WRITER.writeValueAsString(json);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** @param names the names of the row's fields */
     public static ObjectNode object(Row row, Collection<String> names) {

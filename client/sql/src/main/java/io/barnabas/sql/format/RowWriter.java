@@ -35,7 +35,7 @@ public final class RowWriter {
         encoder = switch (format.kind()) {
             case TEXT -> row -> row.isNullAt(0) ? null : row.getString(0).toBytes();
             case JSON ->
-                row -> RowToJson.object(toRow.apply(row), names).toString().getBytes(StandardCharsets.UTF_8);
+                row -> RowToJson.text(RowToJson.object(toRow.apply(row), names)).getBytes(StandardCharsets.UTF_8);
             case AVRO -> {
                 Schema schema = ((AvroSchema) new Schemas(registry).get(format.schema())).schema();
                 yield row -> prefixed(AvroEncoder.encode(schema, RowToJson.object(toRow.apply(row), names)));
@@ -69,7 +69,7 @@ public final class RowWriter {
         }
         int time = format.timeIndex();
         if (time >= 0 && !row.isNullAt(time)) {
-            fields.setField(time, format.time().write(row.getTimestamp(time, 3)));
+            fields.setField(time, format.time().write(row.getTimestamp(time, format.timeDigits())));
         }
         return encoder.apply(fields);
     }

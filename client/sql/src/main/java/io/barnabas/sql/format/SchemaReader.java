@@ -10,6 +10,7 @@ import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -61,7 +62,7 @@ final class SchemaReader implements ValueReader {
     }
 
     @Override
-    public int takeMisfits() {
+    public Map<String, Integer> takeMisfits() {
         return converter.takeMisfits();
     }
 }

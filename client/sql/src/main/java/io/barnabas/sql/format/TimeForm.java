@@ -1,5 +1,6 @@
 package io.barnabas.sql.format;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.TimestampData;
@@ -21,7 +22,7 @@ public enum TimeForm {
     private static final long MIN_SECONDS = 1_000_000_000L;
 
     private static final long MAX_SECONDS = 100_000_000_000L;
-    private static final long MILLIS_PER_SECOND = 1_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final long unitsPerSecond;
 
@@ -60,23 +61,48 @@ public enum TimeForm {
             return null;
         }
         return switch (form) {
-            case TIMESTAMP -> TimestampData.fromEpochMillis(((TimestampData) value).getMillisecond());
+            case TIMESTAMP -> (TimestampData) value;
             case TEXT -> TimeText.read(value.toString());
-            case FRACTIONAL_SECONDS -> TimestampData.fromEpochMillis((long) ((Double) value * MILLIS_PER_SECOND));
-            case SECONDS -> TimestampData.fromEpochMillis((Long) value * MILLIS_PER_SECOND);
-            default -> TimestampData.fromEpochMillis((Long) value / (form.unitsPerSecond / MILLIS_PER_SECOND));
+            case FRACTIONAL_SECONDS -> {
+                BigDecimal seconds = BigDecimal.valueOf((Double) value);
+                yield at(
+                        seconds.longValue(),
+                        seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
+            }
+            default ->
+                at(
+                        (Long) value / form.unitsPerSecond,
+                        (Long) value % form.unitsPerSecond * (NANOS_PER_SECOND / form.unitsPerSecond));
         };
+    }
+
+    private static TimestampData at(long seconds, long nanos) {
+        return TimestampData.fromInstant(Instant.ofEpochSecond(seconds, nanos));
+    }
+
+    /** The digits of a second that a column needs for a value of this form: 3, 6 or 9. */
+    int digits(Object value) {
+        int nanos = read(value).getNanoOfMillisecond();
+        if (this == NANOSECONDS || nanos % 1_000 != 0) {
+            return 9;
+        }
+        return this == MICROSECONDS || nanos != 0 ? 6 : 3;
     }
 
     /** The time as Flink's internal data in this form. */
     Object write(TimestampData time) {
-        long millis = time.getMillisecond();
+        Instant instant = time.toInstant();
         return switch (this) {
             case TIMESTAMP -> time;
-            case TEXT -> StringData.fromString(Instant.ofEpochMilli(millis).toString());
-            case FRACTIONAL_SECONDS -> (double) millis / MILLIS_PER_SECOND;
-            case SECONDS -> millis / MILLIS_PER_SECOND;
-            default -> millis * (unitsPerSecond / MILLIS_PER_SECOND);
+            case TEXT -> StringData.fromString(instant.toString());
+            case FRACTIONAL_SECONDS ->
+                BigDecimal.valueOf(instant.getNano(), 9)
+                        .add(BigDecimal.valueOf(instant.getEpochSecond()))
+                        .doubleValue();
+            default ->
+                Math.addExact(
+                        Math.multiplyExact(instant.getEpochSecond(), unitsPerSecond),
+                        instant.getNano() / (NANOS_PER_SECOND / unitsPerSecond));
         };
     }
 }

@@ -9,10 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.avro.Schema;
+import org.apache.flink.table.types.logical.DecimalType;
+import org.apache.flink.table.types.logical.LocalZonedTimestampType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.TimestampType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
+import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
 
 /**
  * The form of a topic's values.
@@ -21,11 +25,14 @@ import org.apache.flink.table.types.logical.TimestampType;
  * @param schema the schema from which the fields are, or null
  * @param message the position of the message in a schema of Protobuf, or else empty
  * @param time the form of the field {@code ts}, or null if there is no such field that holds times
+ * @param timeDigits the digits of a second in the column {@code ts}
  */
-public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message, TimeForm time)
+public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message, TimeForm time, int timeDigits)
         implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";
+    /** The most digits of a second that Flink allows in the column that drives windows. */
+    public static final int WINDOW_DIGITS = 3;
     /** The only column of a topic with plain text. */
     static final String TEXT_FIELD = "text";
 
@@ -38,7 +45,11 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer>
     }
 
     TopicFormat(Kind kind, RowType row, SchemaId schema) {
-        this(kind, row, schema, List.of(), null);
+        this(kind, row, schema, List.of());
+    }
+
+    TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer> message) {
+        this(kind, row, schema, message, null, WINDOW_DIGITS);
     }
 
     /** Values that are one text each. */
@@ -64,13 +75,39 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer>
         return new TopicFormat(Kind.AVRO, fields, id).withDeclaredTime();
     }
 
-    private TopicFormat withDeclaredTime() {
+    TopicFormat withDeclaredTime() {
         int index = row.getFieldIndex(TIME_FIELD);
-        return index >= 0 && row.getTypeAt(index).is(LogicalTypeFamily.TIMESTAMP) ? withTime(TimeForm.TIMESTAMP) : this;
+        return index >= 0 && row.getTypeAt(index).is(LogicalTypeFamily.TIMESTAMP)
+                ? withTime(TimeForm.TIMESTAMP, WINDOW_DIGITS)
+                : this;
     }
 
-    TopicFormat withTime(TimeForm form) {
-        return new TopicFormat(kind, row, schema, message, form);
+    /** @param digits those that the values need. The type of the field can ask for more. */
+    TopicFormat withTime(TimeForm form, int digits) {
+        LogicalType type = row.getTypeAt(row.getFieldIndex(TIME_FIELD));
+        int declared = type.is(LogicalTypeFamily.TIMESTAMP) ? LogicalTypeChecks.getPrecision(type) : 0;
+        return new TopicFormat(kind, row, schema, message, form, Math.max(digits, declared));
+    }
+
+    /** Whether {@code ts} has too many digits to drive windows. */
+    public boolean hasFineTime() {
+        return timeDigits > WINDOW_DIGITS;
+    }
+
+    /** The same values, with {@code ts} cut to milliseconds. */
+    public TopicFormat forWindows() {
+        return new TopicFormat(kind, row, schema, message, time, WINDOW_DIGITS);
+    }
+
+    /** Flink makes NULL of a decimal that is too large for its column. In the widest column it reaches the writer, which can refuse it. */
+    public TopicFormat withWideDecimals() {
+        LogicalType wide = row.accept(new LogicalTypeDuplicator() {
+            @Override
+            public LogicalType visit(DecimalType type) {
+                return new DecimalType(type.isNullable(), DecimalType.MAX_PRECISION, type.getScale());
+            }
+        });
+        return new TopicFormat(kind, (RowType) wide, schema, message, time, timeDigits);
     }
 
     /** The columns of the table. They differ from the fields in the type of {@code ts}. */
@@ -79,10 +116,12 @@ public record TopicFormat(Kind kind, RowType row, SchemaId schema, List<Integer>
             return row;
         }
         List<RowType.RowField> columns = new ArrayList<>(row.getFields());
-        // A local time of Avro is no point in time. Flink's windows allow only milliseconds.
+        // A local time of Avro is no point in time.
         boolean isLocal = kind == Kind.AVRO && row.getTypeAt(timeIndex()) instanceof TimestampType;
         columns.set(
-                timeIndex(), new RowType.RowField(TIME_FIELD, isLocal ? TimeText.WITHOUT_ZONE : TimeText.WITH_ZONE));
+                timeIndex(),
+                new RowType.RowField(
+                        TIME_FIELD, isLocal ? new TimestampType(timeDigits) : new LocalZonedTimestampType(timeDigits)));
         return new RowType(columns);
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
+import java.util.Map;
 import org.apache.flink.table.data.RowData;
 
 /** Reads the values of a topic. An instance belongs to one thread. */
@@ -14,8 +15,8 @@ public interface ValueReader {
      */
     RowData read(byte[] value) throws IOException;
 
-    /** The number of fields, since the last call, whose values did not fit their type and became null. */
-    default int takeMisfits() {
-        return 0;
+    /** The number of fields, since the last call, whose values did not fit their type and became null, by column. */
+    default Map<String, Integer> takeMisfits() {
+        return Map.of();
     }
 }

@@ -27,7 +27,7 @@ final class CellText {
             return number.toPlainString();
         }
         JsonNode json = RowToJson.value(value);
-        return json.isContainerNode() ? json.toString() : json.asText();
+        return json.isContainerNode() ? RowToJson.text(json) : json.asText();
     }
 
     private static String time(LocalDateTime time) {

@@ -41,7 +41,7 @@ public final class JsonLines extends ResultPrinter {
     }
 
     private void print(ObjectNode row) {
-        out.print(row);
+        out.print(RowToJson.text(row));
         out.print('\n');
     }
 

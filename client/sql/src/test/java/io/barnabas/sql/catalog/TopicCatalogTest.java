@@ -59,7 +59,7 @@ class TopicCatalogTest {
             topics,
             new ConnectorSettings(
                     Map.of(),
-                    new Registry(Map.of(), Duration.ZERO),
+                    new Registry(Map.of("schema.registry.url", "http://127.0.0.1:1"), Duration.ZERO, false),
                     ConnectorSettings.Start.BEGINNING,
                     false,
                     Duration.ZERO),
@@ -140,5 +140,23 @@ class TopicCatalogTest {
 
         // Then
         assertThrows(CatalogException.class, () -> catalog.dropTable(path("clicks"), false));
+    }
+
+    @Test
+    void shouldCutTheTimeOnlyForWindows() throws Exception {
+        // Given
+        topics.add("fine", "{\"ts\": 1767225600123456}");
+
+        // Then
+        assertTrue(schema("fine").contains("`ts` TIMESTAMP_LTZ(6)"), schema("fine"));
+        assertEquals(Set.of(), catalog.cutTimes());
+
+        // When
+        catalog.setForWindows(true);
+
+        // Then
+        assertTrue(schema("fine").contains("`ts` TIMESTAMP_LTZ(3)"), schema("fine"));
+        assertTrue(schema("fine").contains("WATERMARK FOR `ts`"), schema("fine"));
+        assertEquals(Set.of("fine"), catalog.cutTimes());
     }
 }

@@ -50,7 +50,7 @@ class AvroFormatTest {
             'long','logicalType':'local-timestamp-nanos' | 1767225600000000010 | TIMESTAMP(9) | '2026-01-01T00:00:00.00000001' \
             | 2026-01-01 00:00:00.000000010
             'bytes','logicalType':'decimal','precision':5,'scale':2 | '\\u00ff\\u0038' | DECIMAL(5, 2) | -2.00 | -2.00
-            'bytes','logicalType':'decimal','precision':20,'scale':9 | '\\u0001' | DECIMAL(20, 9) | 1E-9 | 0.000000001
+            'bytes','logicalType':'decimal','precision':20,'scale':9 | '\\u0001' | DECIMAL(20, 9) | 0.000000001 | 0.000000001
             'bytes','logicalType':'decimal','precision':50,'scale':1 | '\\u000f' | STRING | '1.5' | 1.5
             'fixed','name':'F','size':3,'logicalType':'decimal','precision':6,'scale':3 | '\\u00ff\\u00ff\\u00fe' | DECIMAL(6, 3) \
             | -0.002 | -0.002

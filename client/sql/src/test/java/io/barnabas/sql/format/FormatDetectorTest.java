@@ -12,12 +12,16 @@ import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import org.apache.flink.table.data.DecimalData;
+import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.TimestampData;
 import org.junit.jupiter.api.Test;
@@ -27,7 +31,7 @@ class FormatDetectorTest {
     private static final FormatDetector DETECTOR = new FormatDetector(NO_REGISTRY);
 
     private static TopicFormat detect(String... values) throws IOException {
-        return DETECTOR.detect(bytes(values));
+        return DETECTOR.detect(bytes(values), id -> null);
     }
 
     private static List<byte[]> bytes(String... values) {
@@ -62,8 +66,8 @@ class FormatDetectorTest {
         // Then
         assertTrue(row.isNullAt(0));
         assertEquals("{\"first\":\"b\"}", row.getString(1).toString());
-        assertEquals(1, reader.takeMisfits());
-        assertEquals(0, reader.takeMisfits());
+        assertEquals(Map.of("count", 1), reader.takeMisfits());
+        assertEquals(Map.of(), reader.takeMisfits());
     }
 
     @Test
@@ -140,7 +144,7 @@ class FormatDetectorTest {
 
             // Then
             assertThrows(SchemaRegistryException.class, () -> reader.read(newer));
-            assertThrows(IOException.class, () -> new FormatDetector(failure).detect(topic.values));
+            assertThrows(IOException.class, () -> new FormatDetector(failure).detect(topic.values, id -> null));
         }
     }
 
@@ -179,5 +183,78 @@ class FormatDetectorTest {
             long expected = form == TimeForm.SECONDS ? 1_767_225_600_000L : time.getMillisecond();
             assertEquals(expected, read.getMillisecond(), form.name());
         }
+    }
+
+    @Test
+    void shouldKeepAllDigitsOfTheTimeOfAnEvent() throws IOException {
+        Map<String, Integer> digits =
+                Map.of("1767225600123456", 6, "1767225600123456789", 9, "\"2026-01-01T00:00:00.123456Z\"", 6);
+        for (String time : digits.keySet()) {
+            // Given
+            SampleTopic topic = new SampleTopic();
+            String json = "{\"ts\":" + time + "}";
+            topic.values.addAll(bytes(json));
+
+            // When
+            RowData value = topic.read(topic.values.get(0));
+            Object field = RowData.createFieldGetter(topic.format().row().getTypeAt(0), 0)
+                    .getFieldOrNull(value);
+            byte[] copy = topic.write(GenericRowData.of(TimeForm.read(field)));
+
+            // Then
+            assertEquals("ROW<ts TIMESTAMP_LTZ(" + digits.get(time) + ")>", topic.columns());
+            assertEquals(json, new String(copy, StandardCharsets.UTF_8));
+        }
+    }
+
+    @Test
+    void shouldPreferANewerVersionOfTheSameType() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        byte[] value = topic.addAvro(topic.registerRecord("{'name':'a','type':'int'}"), "{'a':1}");
+        int version = topic.registerRecord("{'name':'a','type':'int'},{'name':'b','type':'int','default':7}");
+        int noTable = topic.registerRecord("{'name':'a','type':['int','string']}");
+        int otherType =
+                topic.register(SchemaType.AVRO, "{'type':'record','name':'X','fields':[{'name':'x','type':'int'}]}");
+
+        // Then
+        topic.newer = SchemaId.of(version);
+        assertEquals("{'a':1,'b':7}", topic.json(value));
+        topic.newer = SchemaId.of(noTable);
+        assertEquals("{'a':1}", topic.json(value));
+        topic.newer = SchemaId.of(otherType);
+        assertEquals("{'a':1}", topic.json(value));
+    }
+
+    @Test
+    void shouldShowDecimalsWithoutAnExponent() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        String decimal = "'type':{'type':'bytes','logicalType':'decimal','precision':%d,'scale':%d}";
+        int id = topic.registerRecord(
+                ("{'name':'a'," + decimal + "},{'name':'b'," + decimal + "},{'name':'c'," + decimal + "}")
+                        .formatted(38, 10, 50, 10, 900, 900));
+
+        // Then
+        assertEquals(
+                "{'a':0.0000000000,'b':'-0.0000000001','c':'1E-900'}",
+                topic.json(topic.add(id, new byte[] {2, 0, 2, -1, 2, 1})));
+    }
+
+    @Test
+    void shouldLetADecimalThatIsTooLargeReachTheWriter() throws Exception {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        topic.add(
+                topic.registerRecord(
+                        "{'name':'a','type':{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}}"),
+                new byte[] {2, 0});
+        TopicFormat format = topic.format().withWideDecimals();
+        RowWriter writer = new RowWriter(format, row -> SampleTopic.external(format, row), topic::byId);
+        RowData row = GenericRowData.of(DecimalData.fromBigDecimal(new BigDecimal("100.00"), 38, 2));
+
+        // Then
+        assertEquals("ROW<`a` DECIMAL(38, 2)>", format.columns().asSummaryString());
+        assertThrows(IllegalArgumentException.class, () -> writer.write(row));
     }
 }

@@ -24,6 +24,8 @@ import org.apache.flink.types.Row;
 final class SampleTopic {
     final Map<SchemaId, SchemaText> schemas = new HashMap<>();
     final List<byte[]> values = new ArrayList<>();
+    /** The latest version of the subject, if it is newer than those of the values. */
+    SchemaId newer;
 
     SchemaText byId(SchemaId id) {
         if (!schemas.containsKey(id)) {
@@ -65,7 +67,7 @@ final class SampleTopic {
     }
 
     TopicFormat format() throws IOException {
-        return new FormatDetector(this::byId).detect(values);
+        return new FormatDetector(this::byId).detect(values, id -> newer);
     }
 
     String columns() throws IOException {
@@ -84,8 +86,8 @@ final class SampleTopic {
     /** The value as a query prints it. */
     String json(byte[] value) throws IOException {
         TopicFormat format = format();
-        return RowToJson.object(external(format, read(value)), format.row().getFieldNames())
-                .toString()
+        return RowToJson.text(RowToJson.object(
+                        external(format, read(value)), format.row().getFieldNames()))
                 .replace('"', '\'');
     }
 

@@ -126,12 +126,13 @@ class SqlIT {
                 KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
             // Given
             byte[] first = register(stack, "");
-            byte[] second = register(stack, ",{'name':'added','type':'null','default':null}");
             producer.send(order(first, 1)).get();
             try (RunningProcess insert = sql(stack, "INSERT INTO copies SELECT n FROM orders; SELECT n FROM copies");
                     RunningProcess impatient = sql(stack, "--registry-wait", "1", "SELECT n FROM orders")) {
                 insert.awaitLine("{\"n\":1}", LIMIT);
                 impatient.awaitLine("{\"n\":1}", LIMIT);
+                // A statement already has the version that is the latest when it starts.
+                byte[] second = register(stack, ",{'name':'added','type':'null','default':null}");
 
                 // When
                 stack.run("stop", "schema-registry");
@@ -187,6 +188,41 @@ class SqlIT {
                                 .replace('\'', '"')),
                         query.out());
             }
+        }
+    }
+
+    @Test
+    void shouldCopyRecordsExactlyWithTheSchemasOfTheSubjects() throws Exception {
+        try (LocalStack stack = startWithRegistry();
+                KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
+            // Given: no record has the latest version, and an earlier command has declared the targets
+            producer.send(order(register(stack, ""), 1)).get();
+            register(stack, ",{'name':'added','type':'int','default':7}");
+            String avro = " WITH ('format' = 'avro');";
+            succeed(
+                    stack,
+                    "CREATE TABLE copies (n INT, made TIMESTAMP_LTZ(6), added INT)" + avro
+                            + "CREATE TABLE events (ts TIMESTAMP_LTZ(6), price DECIMAL(4, 2))" + avro);
+
+            // When
+            succeed(stack, "INSERT INTO copies SELECT * FROM orders; INSERT INTO events SELECT made, 1.5 FROM orders");
+
+            // Then: plain JSON would show the price as 1.5
+            assertEquals(
+                    List.of("{\"added\":7}", "{\"ts\":\"1969-12-31T23:59:59.999999Z\",\"price\":1.50}"),
+                    succeed(stack, "SELECT added FROM copies; SELECT * FROM events"));
+            try (RunningProcess insert =
+                    sql(stack, "--until-now", "INSERT INTO events SELECT made, 100.00 FROM orders")) {
+                assertEquals(1, insert.awaitExit(LIMIT), insert::transcript);
+                assertTrue(insert.transcript().contains("100.00 in the field price"), insert::transcript);
+            }
+        }
+    }
+
+    private List<String> succeed(LocalStack stack, String statements) {
+        try (RunningProcess process = sql(stack, "--until-now", statements)) {
+            assertEquals(0, process.awaitExit(LIMIT), process::transcript);
+            return process.out();
         }
     }
 

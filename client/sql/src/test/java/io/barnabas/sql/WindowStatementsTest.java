@@ -1,0 +1,27 @@
+package io.barnabas.sql;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class WindowStatementsTest {
+    private final WindowStatements statements = new WindowStatements(true);
+
+    @Test
+    void shouldFindWindowsAndJoinsOverIntervals() {
+        String join = "SELECT * FROM a JOIN b ON a.ts BETWEEN b.ts AND b.ts + INTERVAL '1' HOUR";
+
+        assertTrue(statements.mayHaveWindows("SELECT * FROM TUMBLE(TABLE a, Descriptor (ts), INTERVAL '1' HOUR)"));
+        assertTrue(statements.mayHaveWindows(join));
+        assertFalse(new WindowStatements(false).mayHaveWindows(join));
+        assertFalse(statements.mayHaveWindows("SELECT descriptor, 'DESCRIPTOR(ts)' FROM a -- DESCRIPTOR(ts)"));
+    }
+
+    @Test
+    void shouldRememberViews() {
+        assertTrue(statements.mayHaveWindows("CREATE TEMPORARY VIEW `my-view` AS SELECT * FROM a"));
+        assertTrue(statements.mayHaveWindows("SELECT * FROM `my-view`"));
+        assertFalse(statements.mayHaveWindows("SELECT * FROM a"));
+    }
+}
