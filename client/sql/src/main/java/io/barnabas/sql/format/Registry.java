@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 public final class Registry implements Serializable {
     private static final long serialVersionUID = 1;
     private static final Set<Integer> NO_SUBJECT_OR_VERSION = Set.of(40_401, 40_402);
+    /** Such as one that demands encryption. Plain JSON must not take its place. */
+    private static final int UNUSABLE_SCHEMA = 422;
+
     private static final String PROBE_TIMEOUT_MS = "2000";
 
     private final Map<String, String> settings;
@@ -57,7 +60,7 @@ public final class Registry implements Serializable {
             return SchemaId.of(ask(() -> (isConfigured ? client() : probe()).latest(subject))
                     .id());
         } catch (SchemaRegistryException e) {
-            if (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode())) {
+            if (e.errorCode() == UNUSABLE_SCHEMA || (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode()))) {
                 throw e;
             }
             return null;
