@@ -152,7 +152,7 @@ for role in zookeeper broker registry tool; do
   [ -s "$libs/cds/$role.classlist" ] || fail "no class list of the role $role was written"
 done
 
-# No two runs record the same lists. To build a release again, scripts/release supplies those of its first build.
+# No two runs record the same lists. So scripts/release supplies fixed ones.
 [ -z "${BARNABAS_CLASS_LISTS-}" ] || cp "$BARNABAS_CLASS_LISTS"/*.classlist "$libs/cds" || fail "the given lists cannot be copied"
 
 # Makes the archives for the JDK of the build, so that even the first command starts fast. Other JDKs get theirs on demand.

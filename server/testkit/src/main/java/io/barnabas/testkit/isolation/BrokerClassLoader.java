@@ -29,6 +29,7 @@ public final class BrokerClassLoader extends ClassLoader {
     private static final String CLASS_SUFFIX = ".classdata";
 
     private static final String TEST_KIT = "io.barnabas.testkit.";
+    private static final String CLASS_LIST = "testkit.classes";
     private static final String RUNTIME = TEST_KIT + "runtime.";
 
     static {
@@ -72,11 +73,14 @@ public final class BrokerClassLoader extends ClassLoader {
             cluster.createTopic("startup", 1, 1, Map.of());
         }
         BrokerClassLoader loader = Holder.INSTANCE;
-        // No two runs load the same classes. To build a release again, scripts/release supplies the list of its first
-        // build.
+        Files.write(Path.of(args[0]).resolveSibling(CLASS_LIST), List.copyOf(loader.loaded));
+        // No two runs load the same classes, so scripts/release supplies a list. It may name classes that are gone.
         String given = System.getenv("BARNABAS_CLASS_LISTS");
-        List<String> names =
-                given == null ? List.copyOf(loader.loaded) : StartupClasses.names(Path.of(given, StartupClasses.FILE));
+        List<String> names = Files.readAllLines(
+                        given == null ? Path.of(args[0]).resolveSibling(CLASS_LIST) : Path.of(given, CLASS_LIST))
+                .stream()
+                .filter(name -> loader.read(fileOf(name)) != null)
+                .toList();
         Path folder = Path.of(args[0], FOLDER);
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(folder.resolve(StartupClasses.FILE)))) {
             StartupClasses.write(file, names, name -> loader.read(fileOf(name)));

@@ -6,8 +6,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +40,6 @@ final class StartupClasses {
             }
         }
         return classes;
-    }
-
-    static List<String> names(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return read(in).names;
-        }
     }
 
     static void write(OutputStream file, List<String> names, Function<String, byte[]> bytecode) throws IOException {
