@@ -31,7 +31,7 @@
   <section id="graphs" hx-get="${page.address()}" hx-trigger="every 60s" hx-select="#graphs" hx-swap="outerHTML">
     <div class="graphs">
       @if(page.rates().names().isEmpty())
-        <p><small>There is no graph of new messages: the topic was idle in the last 3 hours, or is not among the 20 busiest.</small></p>
+        <p><small>There is no graph of new messages: this broker has seen none in the last 3 hours or since its start, or the topic is not among the 20 busiest.</small></p>
       @else
         @template.graph(graph = page.rates(), title = "New messages per second")
       @endif

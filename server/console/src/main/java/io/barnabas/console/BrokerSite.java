@@ -51,9 +51,17 @@ final class BrokerSite implements Site {
             reply.accept(Response.text(404, "Not found. This broker has " + String.join(", ", pages.keySet()) + "."));
         } else if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             reply.accept(Response.text(405, "Only GET and HEAD are supported.", ALLOW_READ));
+        } else if (startsWork(request) && isForeign(request) && !"none".equals(request.header("Sec-Fetch-Site"))) {
+            reply.accept(
+                    Response.text(403, "Another web site cannot start this. Open the console, and start it there."));
         } else {
             page.handle(request, reply);
         }
+    }
+
+    /** Previews ask the controller and displace other previews. Downloads take a place, and are logged with the user's name. */
+    private static boolean startsWork(Request request) {
+        return request.path().startsWith("/actions/") || request.isTrue("download");
     }
 
     private static void handleChange(Site change, Request request, Consumer<Response> reply) {

@@ -69,6 +69,26 @@ class BrokerSiteTest {
         assertEquals(200, response("GET", "/health", headers).status());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/actions/topic, cross-site, 403",
+        "/messages, same-site, 403",
+        "/messages, none, 200",
+        "/actions/topic, same-origin, 200"
+    })
+    void shouldNotLetForeignPagesStartPreviewsOrDownloads(String path, String from, int expected) {
+        Map<String, List<String>> query = path.equals("/messages") ? Map.of("download", List.of("true")) : Map.of();
+        Map<String, String> headers = Map.of("Host", "broker1", "Sec-Fetch-Site", from);
+        List<Integer> statuses = new ArrayList<>();
+
+        new BrokerSite(new HostNames(List.of("broker1")), Map.of(path, PAGE), Map.of())
+                .handle(
+                        new Request("GET", path, query, headers::get, InetAddress.getLoopbackAddress(), null),
+                        response -> statuses.add(response.status()));
+
+        assertEquals(List.of(expected), statuses);
+    }
+
     @Test
     void shouldNameThePagesThatExist() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -1,6 +1,5 @@
 package io.barnabas.console.action;
 
-import io.barnabas.common.InternalTopics;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
@@ -10,14 +9,18 @@ import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.metadata.TopicImage;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /** The checks that actions share. Each one throws an {@link ActionException} if it fails. */
 final class Checks {
     /** For requests. Less than the broker client waits, so that a broker that works answers in any case. */
     static final int TIMEOUT_MS = 4_000;
 
-    /** The schema registry's default topic. */
-    private static final String SCHEMAS = "_schemas";
+    /** Apache's controller builds the whole assignment even for a preview, and runs out of memory for a number with a typo. */
+    static final int MAX_PARTITIONS = 10_000;
+
+    /** The default topics of the schema registry and of Kafka Connect. Kafka's own begin with two underscores. */
+    private static final Pattern INTERNAL = Pattern.compile("__.*|_schemas|connect-(configs|offsets|status)");
 
     private Checks() {}
 
@@ -31,14 +34,18 @@ final class Checks {
     /** Returns a topic that the user may change in this way. */
     static TopicImage topic(MetadataImage image, User user, ApiKeys api, AclOperation operation, String name) {
         permission(user, api, operation, ResourceType.TOPIC, name);
-        if (InternalTopics.contains(name) || name.equals(SCHEMAS)) {
-            throw new ActionException(name + " is an internal topic. The console does not change it.");
-        }
+        notInternal(name);
         TopicImage topic = image.topic(name);
         if (topic == null) {
             throw new ActionException("There is no topic " + name + ".");
         }
         return topic;
+    }
+
+    static void notInternal(String topic) {
+        if (INTERNAL.matcher(topic).matches()) {
+            throw new ActionException(topic + " is an internal topic. The console does not change it.");
+        }
     }
 
     /** Checks again at the confirmation. The user has not agreed to change a new topic with the same name. */

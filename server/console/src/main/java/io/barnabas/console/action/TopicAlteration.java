@@ -109,7 +109,8 @@ final class TopicAlteration {
     Plan planPartitions(Request request, User user) {
         ApiKeys api = ApiKeys.CREATE_PARTITIONS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.ALTER, request.parameter("topic"));
-        int count = (int) Checks.number(request.parameter("partitions"), "number of partitions", Integer.MAX_VALUE);
+        int count = (int) Checks.number(
+                request.parameter("partitions"), "number of partitions in the console", Checks.MAX_PARTITIONS);
         extend(topic.name(), count, true);
         return new Plan(
                 "Extend topic " + topic.name() + " to " + Format.count(count, "partition"),

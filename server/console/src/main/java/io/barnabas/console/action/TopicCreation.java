@@ -37,6 +37,7 @@ final class TopicCreation implements Action {
     public Plan plan(Request request, User user) {
         CreatableTopic topic = topic(request);
         requirePermission(user, topic.name());
+        Checks.notInternal(topic.name());
         CreatableTopicResult result = create(topic, true);
         List<String> notes = new ArrayList<>();
         notes.add("The topic gets " + Format.count(result.numPartitions(), "partition") + " with "
@@ -84,7 +85,7 @@ final class TopicCreation implements Action {
                 });
         return new CreatableTopic()
                 .setName(request.parameter("name").strip())
-                .setNumPartitions(number(request.parameter("partitions"), Integer.MAX_VALUE))
+                .setNumPartitions(number(request.parameter("partitions"), Checks.MAX_PARTITIONS))
                 .setReplicationFactor((short) number(request.parameter("replicas"), Short.MAX_VALUE))
                 .setConfigs(settings);
     }

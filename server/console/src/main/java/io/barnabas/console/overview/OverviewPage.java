@@ -112,7 +112,7 @@ public final class OverviewPage implements Page {
                     "This broker has no connection to ZooKeeper",
                     "Clients can still read and write. The cluster replaces the broker if this lasts longer than"
                             + " zookeeper.session.timeout.ms. If ZooKeeper does not run, start it on its machine, with the"
-                            + " settings and the data that it had:",
+                            + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
                     "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
         }
         problems.addAll(PartitionProblems.find(

@@ -64,7 +64,7 @@ final class PartitionProblems {
                     "The cluster has no controller",
                     "Topics cannot be changed, and partitions get no new leaders. A broker becomes the controller as soon as"
                             + " it reaches ZooKeeper. Check that ZooKeeper runs. If not, start it on its machine, with the"
-                            + " settings and the data that it had:",
+                            + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
                     "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
         }
     }

@@ -150,10 +150,26 @@ class ChangesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "topic, __transaction_state, 1, internal topic",
+        "topic, new, 2000000000, not a possible number",
+        "partitions, orders, 2000000000, not a possible number"
+    })
+    void shouldNotAskTheControllerForWhatHarmsTheCluster(String action, String topic, String count, String reason) {
+        assertRefused(
+                reason,
+                Html.of(pages.previews(
+                                cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
+                        .get("/actions/" + action)
+                        .show(Html.request("topic", topic, "name", topic, "partitions", count), user)));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"produce", "resend", "setting", "partitions", "empty-topic", "delete-topic"})
     void shouldChangeNeitherInternalTopicsNorANewTopicWithTheSameName(String action) {
         assertRefused("internal topic", preview(action, "_schemas", 0, ""));
         assertRefused("internal topic", preview(action, "__consumer_offsets", 0, ""));
+        assertRefused("internal topic", preview(action, "connect-offsets", 0, ""));
         String preview = preview(action);
 
         cluster.metadata.update(new UpdateMetadataRequestData()
