@@ -335,8 +335,13 @@ set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}
   "${jvm_args[@]}" "$class" "$@"
 
 if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then
-  # shellcheck disable=SC2086
-  printf '%s\n' "$java" ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} "${@:1:$#-1-arguments}" ${_JAVA_OPTIONS-} "${@:$#-arguments}"
+  # The JVM honours quotes in its own variables, as xargs does.
+  words() { [ -z "${1// /}" ] || xargs printf '%s\n' <<< "$1"; }
+  echo "$java"
+  words "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-}"
+  printf '%s\n' "${@:1:$#-1-arguments}"
+  words "${_JAVA_OPTIONS-}"
+  printf '%s\n' "${@:$#-arguments}"
   exit
 fi
 

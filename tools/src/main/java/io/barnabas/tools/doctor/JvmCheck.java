@@ -27,7 +27,7 @@ record JvmCheck(List<String> command) {
     private static final Pattern IN_FILE = Pattern.compile("(?:@|-XX:(?:Flags|VMOptionsFile)=)(.*)");
     private static final Pattern DISTURBS = Pattern.compile(
             "-(javaagent|agentlib|agentpath|Xrun|Xlog|verbose|Xms|Dcom\\.sun\\.management|Dlog4j|XX:\\+?(Log|Dump|PerfData"
-                    + "|Management|StartFlight|ArchiveClasses|AutoCreate|AOT|On|PrintFlags|PrintCompilation"
+                    + "|Management|StartFlight|FlightRecorder|ArchiveClasses|AutoCreate|AOT|On|PrintFlags|PrintCompilation"
                     + "|AlwaysPreTouch|UseLargePages|InitialHeapSize|InitialRAM|MinHeapSize)).*");
     private static final Pattern READS = Pattern.compile("(?:-javaagent:|-agentpath:|-Dlog4j\\.configuration=file:"
             + "|-Djava\\.security\\.(?:auth\\.login\\.config|krb5\\.conf)==?(?:file:)?"
@@ -43,7 +43,10 @@ record JvmCheck(List<String> command) {
         Map<String, String> properties = new HashMap<>();
         for (String option : options()) {
             Matcher property = PROPERTY.matcher(option);
-            if (property.matches() && !DISTURBS.matcher(option).matches()) {
+            // Debug output of TLS, SASL and Kerberos contains passwords and keys.
+            if (property.matches()
+                    && !DISTURBS.matcher(option).matches()
+                    && !property.group(1).endsWith(".debug")) {
                 properties.put(property.group(1), property.group(2));
             }
         }

@@ -94,6 +94,13 @@ class PreflightTest {
     }
 
     @Test
+    void shouldNotTurnOnDebugOutputThatShowsPasswords() {
+        JvmCheck check = new JvmCheck(List.of("java", "-Djavax.net.debug=all", "-Da=b", "kafka.Kafka", "file"));
+
+        assertEquals("{a=b}", check.harmlessProperties().toString());
+    }
+
+    @Test
     void shouldNotShowTheRestOfAPasswordWithASpace() throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
