@@ -191,7 +191,9 @@ public final class RegistryConfig {
      * @param bound the listeners with their real ports
      */
     public Identity identity(List<Listener> bound) {
-        String scheme = string(RegistryKeys.SCHEME, RegistryKeys.OLD_SCHEME).toLowerCase(Locale.ROOT);
+        String configured = string(RegistryKeys.SCHEME, RegistryKeys.OLD_SCHEME);
+        String usual = bound.stream().allMatch(Listener::isSecure) ? "https" : "http";
+        String scheme = configured == null ? usual : configured.toLowerCase(Locale.ROOT);
         Listener listener = bound.stream()
                 .filter(each -> each.scheme().equals(scheme))
                 .findFirst()

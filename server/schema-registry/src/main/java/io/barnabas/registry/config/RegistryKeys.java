@@ -64,7 +64,7 @@ final class RegistryKeys {
                 int32(PORT, 8081, LOW, "The port if listeners is not set."),
                 string(HOST_NAME, null, HIGH, "The name by which other registries reach this one."),
                 string(SCHEME, null, LOW, "http or https: how registries talk to each other."),
-                string(OLD_SCHEME, "http", LOW, "Old name of " + SCHEME + "."),
+                string(OLD_SCHEME, null, LOW, "Old name of " + SCHEME + "."),
                 string(LEVEL, null, HIGH, "The compatibility level of subjects without one of their own."),
                 string(OLD_LEVEL, "backward", LOW, "Old name of " + LEVEL + "."),
                 bool(VALIDATE_FIELDS, false, LOW, "The default of a subject's setting validateFields."),

@@ -33,6 +33,12 @@ class RegistryConfigTest {
     }
 
     @Test
+    void shouldReachOtherRegistriesByHttpsIfThereIsNothingElse() {
+        RegistryConfig config = config("listeners", "https://127.0.0.1:443");
+        assertEquals(new Identity("https", "127.0.0.1", 443, true), config.identity(config.listeners()));
+    }
+
+    @Test
     void shouldReadListeners() {
         RegistryConfig config = config(
                 "listeners", "http://0.0.0.0:80, https://[::1]:443",
