@@ -29,4 +29,7 @@ ulimit -t 90 2> /dev/null
 # shellcheck disable=SC2086
 nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable ${BARNABAS_CDS_OPTS-} \
   -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile="$archive.$$" -cp "$class_path" \
-  && mv -f "$archive.$$" "$archive"
+  || exit
+# The JVM crashes on an archive that a power cut has left with holes.
+sync "$archive.$$" 2> /dev/null
+mv -f "$archive.$$" "$archive"
