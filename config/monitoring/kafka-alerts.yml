@@ -188,8 +188,8 @@ groups:
         annotations:
           summary: "ZooKeeper server {{ $labels.instance }} does not answer"
           description: >-
-            An ensemble works while more than half of its servers do. Start the server again:
-            bin/zookeeper-server-start.sh -daemon config/zookeeper.properties
+            An ensemble works while more than half of its servers do. Start the server again, with the settings and the
+            data that it had.
 
       # A server has quorum_size only while it serves as a part of a quorum. A job with one server is no ensemble.
       - alert: ZooKeeperQuorumLost
