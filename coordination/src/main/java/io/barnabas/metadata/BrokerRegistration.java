@@ -1,8 +1,10 @@
 package io.barnabas.metadata;
 
+import io.barnabas.common.Node;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker as it announces itself in {@code /brokers/ids/N}.
@@ -25,9 +27,18 @@ public record BrokerRegistration(
 
     /** The endpoint of that listener name, when this broker has it. */
     public Optional<EndPoint> endPoint(String listenerName) {
-        return endPoints.stream()
-                .filter(e -> e.listenerName().equalsIgnoreCase(listenerName))
-                .findFirst();
+        for (EndPoint endPoint : endPoints) {
+            if (endPoint.listenerName().equalsIgnoreCase(listenerName)) {
+                return Optional.of(endPoint);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Where clients of that listener reach it, or null when it has no such listener. */
+    public @Nullable Node node(String listenerName) {
+        EndPoint endPoint = endPoint(listenerName).orElse(null);
+        return endPoint == null ? null : new Node(id, endPoint.host(), endPoint.port(), rack.orElse(null));
     }
 
     public BrokerRegistration withEpoch(long newEpoch) {
@@ -40,10 +51,5 @@ public record BrokerRegistration(
 
     public BrokerRegistration withTimestampMs(long newTimestampMs) {
         return new BrokerRegistration(id, endPoints, rack, jmxPort, newTimestampMs, epoch);
-    }
-
-    /** Whether both announce the same listeners and rack; epoch and time do not count. */
-    public boolean sameAnnouncement(BrokerRegistration other) {
-        return id == other.id && endPoints.equals(other.endPoints) && rack.equals(other.rack);
     }
 }

@@ -21,7 +21,7 @@ public record LeaderAndIsr(
     public static final byte RECOVERING = 1;
 
     public LeaderAndIsr {
-        isr = List.copyOf(isr);
+        isr = BrokerIds.copyOf(isr);
     }
 
     public LeaderAndIsr(int leader, List<Integer> isr) {

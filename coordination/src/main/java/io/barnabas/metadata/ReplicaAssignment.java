@@ -12,9 +12,9 @@ import java.util.List;
  */
 public record ReplicaAssignment(List<Integer> replicas, List<Integer> addingReplicas, List<Integer> removingReplicas) {
     public ReplicaAssignment {
-        replicas = List.copyOf(replicas);
-        addingReplicas = List.copyOf(addingReplicas);
-        removingReplicas = List.copyOf(removingReplicas);
+        replicas = BrokerIds.copyOf(replicas);
+        addingReplicas = BrokerIds.copyOf(addingReplicas);
+        removingReplicas = BrokerIds.copyOf(removingReplicas);
     }
 
     public static ReplicaAssignment of(List<Integer> replicas) {

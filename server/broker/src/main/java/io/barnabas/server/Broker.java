@@ -9,6 +9,7 @@ import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
@@ -31,7 +32,6 @@ import io.barnabas.server.handler.CoreHandlers;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.metadata.BrokerImage;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.metrics.PurgatoryMetrics;
@@ -105,7 +105,11 @@ public final class Broker {
                         ports.metrics()));
         dynamicConfig.addReconfigurable(BrokerReconfigurables.fetchers(fetchers));
         dynamicConfig.addReconfigurable(BrokerReconfigurables.verification());
-        metadataCache.addListener(fetchers::onMetadataChange);
+        metadataCache.addListener((image, delta) -> {
+            if (delta.hasBrokerChanges()) {
+                fetchers.onMetadataChange();
+            }
+        });
         logControllerChanges();
         InterBrokerProtocol protocol =
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
@@ -139,7 +143,7 @@ public final class Broker {
     private void logControllerChanges() {
         ControllerChangeLogger logger =
                 new ControllerChangeLogger(brokerId, config.listeners().controllerListenerName());
-        metadataCache.addListener(() -> logger.onMetadataChange(metadataCache.image()));
+        metadataCache.addListener((image, delta) -> logger.onMetadataChange(image));
     }
 
     private CoordinatorVerifier transactionVerifier(InterBrokerProtocol protocol) {
@@ -243,7 +247,7 @@ public final class Broker {
     }
 
     EndPoint endPointOf(int otherId, String listener) {
-        BrokerImage other = metadataCache.image().brokers().get(otherId);
+        BrokerRegistration other = metadataCache.image().brokers().get(otherId);
         Node node = other == null ? null : other.node(listener);
         return node == null
                 ? null

@@ -104,7 +104,7 @@ final class Monitoring {
                 (task, delayNs) -> scheduler.schedule(task, delayNs, TimeUnit.NANOSECONDS),
                 System::nanoTime);
         // The values of partitions are not in the registry. The controller sends metadata after it has assigned them.
-        broker.metadataCache().addListener(jmx::requestRefresh);
+        broker.metadataCache().addListener((image, delta) -> jmx.requestRefresh());
         jmx.start();
     }
 

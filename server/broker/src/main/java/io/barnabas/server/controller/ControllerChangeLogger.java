@@ -1,8 +1,8 @@
 package io.barnabas.server.controller;
 
 import io.barnabas.common.Node;
-import io.barnabas.server.metadata.BrokerImage;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +26,12 @@ public final class ControllerChangeLogger {
 
     /** Logs the controller of the image, unless it is the one that was logged last. */
     public void onMetadataChange(MetadataImage image) {
-        BrokerImage controller = image.brokers().get(image.controllerId());
+        BrokerRegistration controller = image.brokers().get(image.controllerId());
         Node node = controller == null ? null : controller.node(listenerName);
         if (node == null) {
             return;
         }
-        String text =
-                node.host() + ":" + node.port() + " (id: " + controller.id() + " rack: " + controller.rack() + ")";
+        String text = node.toString();
         if (!text.equals(logged.getAndSet(text))) {
             LOG.info(
                     "[zk-broker-{}-to-controller-alter-partition-channel-manager]: Recorded new ZK controller, from now on will use node {}",

@@ -16,7 +16,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataWaits;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -7,9 +7,9 @@ import io.barnabas.common.message.DescribeClusterResponseData.DescribeClusterBro
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.metadata.BrokerImage;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 
 /** DescribeCluster 0 to 1: the brokers with the client's listener, the controller and the cluster id. */
 public final class DescribeClusterHandler implements RequestHandler<DescribeClusterRequestData> {
@@ -46,7 +46,7 @@ public final class DescribeClusterHandler implements RequestHandler<DescribeClus
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(Permissions.clusterOperations(context));
         }
-        for (BrokerImage broker : image.brokers().values()) {
+        for (BrokerRegistration broker : image.brokers().values()) {
             Node node = broker.node(context.listenerName());
             if (node != null) {
                 response.brokers()
@@ -54,7 +54,7 @@ public final class DescribeClusterHandler implements RequestHandler<DescribeClus
                                 .setBrokerId(broker.id())
                                 .setHost(node.host())
                                 .setPort(node.port())
-                                .setRack(broker.rack()));
+                                .setRack(node.rack()));
             }
         }
         context.respond(response);

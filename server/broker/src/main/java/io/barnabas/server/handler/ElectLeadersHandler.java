@@ -8,14 +8,14 @@ import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.message.ElectLeadersResponseData;
 import io.barnabas.common.message.ElectLeadersResponseData.PartitionResult;
 import io.barnabas.common.message.ElectLeadersResponseData.ReplicaElectionResult;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Controller;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataWaits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -153,7 +153,7 @@ public final class ElectLeadersHandler implements RequestHandler<ElectLeadersReq
         if (!image.hasLeader(partition.topic(), partition.partition())) {
             return false;
         }
-        UpdateMetadataPartitionState state = image.partition(partition.topic(), partition.partition());
+        PartitionImage state = image.partition(partition.topic(), partition.partition());
         return unclean || state.replicas().get(0) == state.leader();
     }
 

@@ -10,13 +10,13 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.FindCoordinatorRequestData;
 import io.barnabas.common.message.FindCoordinatorResponseData;
 import io.barnabas.common.message.FindCoordinatorResponseData.Coordinator;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.metadata.BrokerImage;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -177,9 +177,9 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
         if (kind == null) {
             return noCoordinator(key, Errors.INVALID_REQUEST, Errors.INVALID_REQUEST.message());
         }
-        UpdateMetadataPartitionState partition =
+        PartitionImage partition =
                 image.partition(kind.topic(), kind.partitionOf().applyAsInt(key));
-        BrokerImage leader = partition == null ? null : image.brokers().get(partition.leader());
+        BrokerRegistration leader = partition == null ? null : image.brokers().get(partition.leader());
         Node node = leader == null ? null : leader.node(listenerName);
         if (node == null) {
             return noCoordinator(key, Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_NOT_AVAILABLE.message());

@@ -15,12 +15,12 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.metadata.TopicNames;
-import io.barnabas.server.metadata.BrokerImage;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataWaits;
-import io.barnabas.server.metadata.TopicImage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -148,14 +148,14 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(Permissions.clusterOperations(context));
         }
-        for (BrokerImage broker : image.brokers().values()) {
+        for (BrokerRegistration broker : image.brokers().values()) {
             Node node = broker.node(context.listenerName());
             if (node != null) {
                 MetadataResponseBroker listed = new MetadataResponseBroker()
                         .setNodeId(broker.id())
                         .setHost(node.host())
                         .setPort(node.port());
-                response.brokers().add(context.apiVersion() >= 1 ? listed.setRack(broker.rack()) : listed);
+                response.brokers().add(context.apiVersion() >= 1 ? listed.setRack(node.rack()) : listed);
             }
         }
         return response;

@@ -5,11 +5,11 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.metadata.BrokerImage;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,11 +37,7 @@ final class MetadataTopics {
         MetadataResponseTopic answer = named(topic.name()).setTopicId(topic.topicId());
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
-        for (int i = 0; i < topic.partitions().size(); i++) {
-            if (topic.partition(i) != null) {
-                partitions.add(describe(topic.partition(i)));
-            }
-        }
+        topic.partitions().forEach(partition -> partitions.add(describe(partition)));
         return answer.setPartitions(partitions);
     }
 
@@ -70,9 +66,9 @@ final class MetadataTopics {
                 : answer;
     }
 
-    private MetadataResponsePartition describe(UpdateMetadataPartitionState state) {
-        BrokerImage leader = image.brokers().get(state.leader());
-        boolean reachable = leader != null && leader.node(listenerName) != null;
+    private MetadataResponsePartition describe(PartitionImage state) {
+        BrokerRegistration leader = image.brokers().get(state.leader());
+        boolean reachable = leader != null && leader.endPoint(listenerName).isPresent();
         MetadataResponsePartition answer = new MetadataResponsePartition()
                 .setPartitionIndex(state.partitionIndex())
                 .setErrorCode(errorOf(state, leader, reachable).code())
@@ -85,7 +81,7 @@ final class MetadataTopics {
         return version >= 5 ? answer.setOfflineReplicas(offline(state)) : answer;
     }
 
-    private Errors errorOf(UpdateMetadataPartitionState state, BrokerImage leader, boolean reachable) {
+    private Errors errorOf(PartitionImage state, BrokerRegistration leader, boolean reachable) {
         if (reachable) {
             // Clients of version 0 learn from this error that some replicas are left out.
             boolean complete = version > 0 || state.replicas().stream().allMatch(this::isReachable);
@@ -104,7 +100,7 @@ final class MetadataTopics {
     }
 
     /** Replicas whose log directory failed, and those whose broker is not there. */
-    private List<Integer> offline(UpdateMetadataPartitionState state) {
+    private List<Integer> offline(PartitionImage state) {
         List<Integer> offline = null;
         for (int replica : state.replicas()) {
             if (!isReachable(replica) && !state.offlineReplicas().contains(replica)) {
@@ -118,7 +114,7 @@ final class MetadataTopics {
     }
 
     private boolean isReachable(int brokerId) {
-        BrokerImage broker = image.brokers().get(brokerId);
-        return broker != null && broker.node(listenerName) != null;
+        BrokerRegistration broker = image.brokers().get(brokerId);
+        return broker != null && broker.endPoint(listenerName).isPresent();
     }
 }

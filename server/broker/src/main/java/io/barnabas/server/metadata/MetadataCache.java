@@ -1,15 +1,23 @@
 package io.barnabas.server.metadata;
 
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.UpdateMetadataRequestData;
-import java.util.ArrayList;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.UpdateMetadata;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Holds the newest {@link MetadataImage}. Any thread may read; changes are applied one at a time. */
 public final class MetadataCache {
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile MetadataImage image = MetadataImage.EMPTY;
+
+    /** Is told of every update, in order, on the updating thread. It must not block. */
+    @FunctionalInterface
+    public interface Listener {
+        /** @param delta the changes that have led to the image */
+        void onMetadataChange(MetadataImage image, MetadataDelta delta);
+    }
 
     /** The current state of the cluster. */
     public MetadataImage image() {
@@ -22,23 +30,20 @@ public final class MetadataCache {
     }
 
     /**
-     * Applies an UpdateMetadata request of the controller.
+     * Applies an UpdateMetadata request of the controller, and returns what has changed.
      *
-     * @return the deleted partitions
+     * @throws IllegalArgumentException if the request is invalid. Nothing changes then
      */
-    public List<TopicPartition> update(UpdateMetadataRequestData request) {
-        List<TopicPartition> deleted = new ArrayList<>();
-        synchronized (this) {
-            image = MetadataDelta.apply(image, request, deleted);
+    public synchronized MetadataDelta update(UpdateMetadataRequestData request) {
+        MetadataDelta delta = UpdateMetadata.delta(image, request);
+        image = delta.apply();
+        for (Listener listener : listeners) {
+            listener.onMetadataChange(image, delta);
         }
-        for (Runnable listener : listeners) {
-            listener.run();
-        }
-        return deleted;
+        return delta;
     }
 
-    /** Adds a listener that is called after each update, on the updating thread: it must not block. */
-    public void addListener(Runnable listener) {
+    public void addListener(Listener listener) {
         listeners.add(listener);
     }
 }

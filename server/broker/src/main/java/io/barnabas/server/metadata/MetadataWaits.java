@@ -1,5 +1,7 @@
 package io.barnabas.server.metadata;
 
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,7 +23,7 @@ public final class MetadataWaits {
     public MetadataWaits(MetadataCache cache, ScheduledExecutorService timer) {
         this.cache = cache;
         this.timer = timer;
-        cache.addListener(this::onUpdate);
+        cache.addListener((image, delta) -> waits.forEach(this::check));
     }
 
     /**
@@ -57,12 +59,6 @@ public final class MetadataWaits {
     /** How many requests wait. */
     public int size() {
         return waits.size();
-    }
-
-    private void onUpdate() {
-        for (Wait wait : waits) {
-            check(wait);
-        }
     }
 
     private void check(Wait wait) {

@@ -2,8 +2,8 @@ package io.barnabas.server.replica;
 
 import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.Replica;
-import io.barnabas.server.metadata.BrokerImage;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
 
 /**
  * Selects an in-sync replica in the consumer's rack that has the requested offset (KIP-392): the one with the highest
@@ -44,10 +44,10 @@ final class RackAwareReplicaSelector {
     }
 
     private static boolean isThere(int brokerId, MetadataImage image, ClientMetadata client) {
-        BrokerImage broker = image.brokers().get(brokerId);
+        BrokerRegistration broker = image.brokers().get(brokerId);
         return broker != null
                 && broker.node(client.listenerName()) != null
-                && client.rackId().equals(broker.rack());
+                && client.rackId().equals(broker.rack().orElse(null));
     }
 
     private static boolean isBetter(Replica one, Replica other) {

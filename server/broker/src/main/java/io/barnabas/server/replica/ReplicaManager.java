@@ -13,11 +13,10 @@ import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.server.metadata.MetadataCache;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -186,10 +185,9 @@ public final class ReplicaManager {
     public synchronized UpdateMetadataResponseData updateMetadata(UpdateMetadataRequestData request) {
         Errors refusal = admit(request.controllerEpoch(), request.brokerEpoch());
         if (refusal == Errors.NONE) {
-            Set<String> gone = new HashSet<>();
-            metadataCache.update(request).forEach(deleted -> gone.add(deleted.topic()));
-            gone.forEach(this::onTopicDeleted);
-            stopper.stopMoved(request);
+            MetadataDelta delta = metadataCache.update(request);
+            delta.deletedTopics().forEach(this::onTopicDeleted);
+            stopper.stopMoved(metadataCache.image(), delta);
         }
         return new UpdateMetadataResponseData().setErrorCode(refusal.code());
     }

@@ -7,10 +7,12 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaPartitionState;
 import io.barnabas.common.message.StopReplicaResponseData;
 import io.barnabas.common.message.StopReplicaResponseData.StopReplicaPartitionError;
-import io.barnabas.common.message.UpdateMetadataRequestData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +26,6 @@ final class ReplicaStopper {
     private static final int EPOCH_DURING_DELETE = -2;
     /** The request has no leader epoch. */
     private static final int NO_EPOCH = -1;
-    /** The leader of a partition whose topic is being deleted. */
-    private static final int LEADER_DURING_DELETE = -2;
 
     private final int brokerId;
     private final PartitionRegistry partitions;
@@ -68,17 +68,15 @@ final class ReplicaStopper {
     }
 
     /**
-     * Stops, but does not delete, hosted partitions that belong to other brokers according to the request. StopReplica
+     * Stops, but does not delete, hosted partitions that belong to other brokers according to a change of the metadata. StopReplica
      * does not reach a broker that is not registered, and without this check the broker would continue to lead when it
      * returns.
      */
-    void stopMoved(UpdateMetadataRequestData request) {
-        request.topicStates().forEach(topic -> topic.partitionStates()
-                .forEach(state -> maybeStopMoved(topic.topicName(), topic.topicId(), state)));
-        request.ungroupedPartitionStates().forEach(state -> maybeStopMoved(state.topicName(), Uuid.ZERO_UUID, state));
+    void stopMoved(MetadataImage image, MetadataDelta delta) {
+        delta.forEachChangedPartition((topic, state) -> maybeStopMoved(topic, image.topicId(topic), state));
     }
 
-    private void maybeStopMoved(String topic, Uuid topicId, UpdateMetadataPartitionState state) {
+    private void maybeStopMoved(String topic, Uuid topicId, PartitionImage state) {
         if (state.replicas().contains(brokerId)) {
             return;
         }
@@ -88,7 +86,7 @@ final class ReplicaStopper {
             return;
         }
         boolean sameTopic = hosted == null || hosted.mayBe(topicId);
-        int epoch = sameTopic && state.leader() != LEADER_DURING_DELETE ? state.leaderEpoch() : NO_EPOCH;
+        int epoch = sameTopic && state.leader() != LeaderAndIsr.LEADER_DURING_DELETE ? state.leaderEpoch() : NO_EPOCH;
         if (stop(tp, false, epoch) == Errors.NONE) {
             LOG.info(
                     "[Broker id={}] Stopped the replica of {}: it has moved to brokers {}",

@@ -4,16 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataEndpoint;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -66,10 +72,10 @@ class MetadataCacheTest {
         // When
         UpdateMetadataTopicState gone = topic("orders", ID, 0, 1);
         gone.partitionStates().forEach(state -> state.setLeader(-2));
-        List<TopicPartition> deleted = cache.update(update(gone));
+        MetadataDelta delta = cache.update(update(gone));
 
         // Then
-        assertEquals(List.of(new TopicPartition("orders", 0), new TopicPartition("orders", 1)), deleted);
+        assertEquals(Set.of("orders"), delta.deletedTopics());
         assertNull(cache.image().topic("orders"));
         assertNull(cache.image().topicName(ID));
         assertEquals(0, cache.image().topicCount());
@@ -82,12 +88,54 @@ class MetadataCacheTest {
         cache.update(update(topic("orders", ID, 0), topic("stray", new Uuid(3, 4), 0)));
 
         // When
-        List<TopicPartition> deleted =
-                cache.update(update(topic("orders", ID, 0)).setType((byte) 2));
+        MetadataDelta delta = cache.update(update(topic("orders", ID, 0)).setType((byte) 2));
 
         // Then
-        assertEquals(List.of(new TopicPartition("stray", 0)), deleted);
+        assertEquals(Set.of("stray"), delta.deletedTopics());
         assertNull(cache.image().topic("stray"));
+    }
+
+    @Test
+    void shouldTellListenersOnlyWhatHasChanged() {
+        // Given
+        cache.update(update(topic("orders", ID, 0, 1), topic("other", new Uuid(3, 4), 0)));
+        MetadataImage before = cache.image();
+        List<String> told = new ArrayList<>();
+        cache.addListener((image, delta) -> {
+            told.add("brokers: " + delta.hasBrokerChanges());
+            delta.forEachChangedPartition((topic, state) -> told.add(topic + "-" + state.partitionIndex()));
+        });
+
+        // When
+        UpdateMetadataTopicState orders = topic("orders", ID, 0, 1);
+        orders.partitionStates().get(1).setLeaderEpoch(1);
+        cache.update(update(orders, topic("other", new Uuid(3, 4), 0)).setType((byte) 2));
+        cache.update(update().setLiveBrokers(List.of()));
+
+        // Then
+        assertEquals(List.of("brokers: false", "orders-1", "brokers: true"), told);
+        assertSame(before.topic("other"), cache.image().topic("other"));
+        assertSame(before.partition("orders", 0), cache.image().partition("orders", 0));
+    }
+
+    @Test
+    void shouldKnowTopicsWithoutIdsAndWithGaps() {
+        // When
+        cache.update(update(topic("a", Uuid.ZERO_UUID, 2), topic("b", Uuid.ZERO_UUID, 0)));
+
+        // Then
+        TopicImage topic = cache.image().topic("a");
+        assertEquals(List.of(1, 3), List.of(topic.partitionCount(), topic.indexLimit()));
+        assertEquals(List.of(topic.partition(2)), topic.partitions());
+        assertNull(cache.image().topicName(Uuid.ZERO_UUID));
+    }
+
+    @Test
+    void shouldChangeNothingIfAPartitionNumberIsOutOfRange() {
+        for (int index : new int[] {-1, Integer.MAX_VALUE}) {
+            assertThrows(IllegalArgumentException.class, () -> cache.update(update(topic("orders", ID, 0, index))));
+            assertSame(MetadataImage.EMPTY, cache.image());
+        }
     }
 
     @Test

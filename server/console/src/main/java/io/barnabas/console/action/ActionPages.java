@@ -13,7 +13,7 @@ import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

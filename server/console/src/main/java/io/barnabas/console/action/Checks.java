@@ -6,8 +6,8 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BrokerClient;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 

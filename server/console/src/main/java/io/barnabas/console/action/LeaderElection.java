@@ -6,7 +6,6 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ElectLeadersRequestData;
 import io.barnabas.common.message.ElectLeadersRequestData.TopicPartitions;
 import io.barnabas.common.message.ElectLeadersResponseData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
@@ -14,7 +13,8 @@ import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,12 +42,11 @@ final class LeaderElection implements Action {
     public Plan plan(Request request, User user) {
         requirePermission(user);
         MetadataImage image = metadata.get();
-        Map<TopicPartition, UpdateMetadataPartitionState> possible = new TreeMap<>();
+        Map<TopicPartition, PartitionImage> possible = new TreeMap<>();
         TreeSet<Integer> behind = new TreeSet<>();
         image.forEachTopic(topic -> {
-            for (UpdateMetadataPartitionState partition : topic.partitions()) {
-                if (partition != null
-                        && partition.leader() != partition.replicas().get(0)) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.leader() != partition.replicas().get(0)) {
                     int preferred = partition.replicas().get(0);
                     if (partition.isr().contains(preferred) && image.brokers().containsKey(preferred)) {
                         possible.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition);

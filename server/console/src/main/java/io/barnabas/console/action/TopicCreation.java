@@ -14,7 +14,7 @@ import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Request;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,5 @@
 package io.barnabas.console.brokers;
 
-import io.barnabas.common.Node;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
@@ -16,10 +15,11 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.coordination.zookeeper.ZooKeeperRoles;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.config.HttpListenerConfig;
-import io.barnabas.server.metadata.BrokerImage;
-import io.barnabas.server.metadata.MetadataImage;
 import io.barnabas.server.request.SlowRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,12 +117,12 @@ public final class BrokersPage implements Page {
         Map<Integer, String> addresses = behindProxy ? Map.of() : consoles.find(metadata);
         List<BrokerRow> rows = new ArrayList<>();
         PartitionSurvey.of(metadata).loads().forEach((id, load) -> {
-            BrokerImage live = metadata.brokers().get(id);
+            BrokerRegistration live = metadata.brokers().get(id);
             String console = addresses.get(id);
             rows.add(new BrokerRow(
                     id,
                     live == null ? "" : address(live),
-                    live == null || live.rack() == null ? "" : live.rack(),
+                    live == null ? "" : live.rack().orElse(""),
                     id == metadata.controllerId() ? "controller" : "",
                     live != null,
                     load,
@@ -132,15 +132,11 @@ public final class BrokersPage implements Page {
         return rows;
     }
 
-    private static String address(BrokerImage live) {
-        return live.endpoints().values().stream()
-                .map(BrokersPage::text)
+    private static String address(BrokerRegistration live) {
+        return live.endPoints().stream()
+                .map(EndPoint::address)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String text(Node node) {
-        return node.host() + ":" + node.port();
     }
 }

@@ -1,13 +1,13 @@
 package io.barnabas.console.brokers;
 
-import io.barnabas.common.Node;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.config.keys.BarnabasConfigs;
-import io.barnabas.server.metadata.BrokerImage;
-import io.barnabas.server.metadata.MetadataImage;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -60,13 +60,10 @@ final class Consoles {
     }
 
     private static String hostOf(MetadataImage metadata, int id) {
-        BrokerImage broker = metadata.brokers().get(id);
+        BrokerRegistration broker = metadata.brokers().get(id);
         return broker == null
                 ? ""
-                : broker.endpoints().values().stream()
-                        .map(Node::host)
-                        .findFirst()
-                        .orElse("");
+                : broker.endPoints().stream().map(EndPoint::host).findFirst().orElse("");
     }
 
     /**

@@ -4,13 +4,11 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.ReplicaSizes.ReplicaSize;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
-import java.util.ArrayList;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +50,7 @@ final class Reassignments {
                 .forEach(partition ->
                         moving.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition)));
         List<TopicPartition> shown = moving.keySet().stream().limit(MAX_ROWS).toList();
-        Map<TopicPartition, Map<Integer, Long>> bytes = bytes(shown, metadata);
+        Map<TopicPartition, Map<Integer, Long>> bytes = bytes(shown);
         return new Listing(
                 moving.size(),
                 shown.stream()
@@ -65,20 +63,9 @@ final class Reassignments {
     }
 
     /** The sizes of replicas by broker. */
-    private Map<TopicPartition, Map<Integer, Long>> bytes(List<TopicPartition> partitions, MetadataImage metadata) {
-        Map<String, TopicImage> topics = new TreeMap<>();
-        for (TopicPartition partition : partitions) {
-            UpdateMetadataPartitionState state = metadata.partition(partition.topic(), partition.partition());
-            if (state != null) {
-                TopicImage topic = metadata.topic(partition.topic());
-                topics.computeIfAbsent(
-                                partition.topic(), name -> new TopicImage(name, topic.topicId(), new ArrayList<>()))
-                        .partitions()
-                        .add(state);
-            }
-        }
+    private Map<TopicPartition, Map<Integer, Long>> bytes(List<TopicPartition> partitions) {
         Map<TopicPartition, Map<Integer, Long>> bytes = new HashMap<>();
-        Collection<ReplicaSize> found = sizes.ask(topics.values()).join();
+        Collection<ReplicaSize> found = sizes.ask(partitions).join();
         found.forEach(size -> bytes.computeIfAbsent(size.partition(), partition -> new HashMap<>())
                 .put(size.brokerId(), size.bytes()));
         return bytes;
@@ -87,7 +74,7 @@ final class Reassignments {
     private static Move move(
             TopicPartition partition,
             OngoingPartitionReassignment moving,
-            UpdateMetadataPartitionState state,
+            PartitionImage state,
             Map<Integer, Long> bytes) {
         long copied = moving.addingReplicas().stream()
                 .mapToLong(id -> bytes.getOrDefault(id, 0L))

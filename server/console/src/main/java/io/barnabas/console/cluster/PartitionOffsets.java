@@ -5,9 +5,9 @@ import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import io.barnabas.common.message.ListOffsetsResponseData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ public final class PartitionOffsets {
         MetadataImage image = metadata.get();
         Map<Integer, List<TopicPartition>> byLeader = new HashMap<>();
         for (TopicPartition tp : partitions) {
-            UpdateMetadataPartitionState state = image.partition(tp.topic(), tp.partition());
+            PartitionImage state = image.partition(tp.topic(), tp.partition());
             if (state != null && state.leader() >= 0) {
                 byLeader.computeIfAbsent(state.leader(), id -> new ArrayList<>())
                         .add(tp);

@@ -1,9 +1,9 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,14 +90,12 @@ public final class PartitionSurvey {
     }
 
     private void add(TopicImage topic) {
-        for (UpdateMetadataPartitionState partition : topic.partitions()) {
-            if (partition != null) {
-                add(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
-            }
+        for (PartitionImage partition : topic.partitions()) {
+            add(new TopicPartition(topic.name(), partition.partitionIndex()), partition);
         }
     }
 
-    private void add(TopicPartition name, UpdateMetadataPartitionState partition) {
+    private void add(TopicPartition name, PartitionImage partition) {
         partitions++;
         boolean isCatchingUp = false;
         for (int replica : partition.replicas()) {

@@ -4,9 +4,8 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,19 +32,17 @@ public final class ReplicaSizes {
     /** The disk space that one replica of a partition takes. */
     public record ReplicaSize(TopicPartition partition, int brokerId, long bytes) {}
 
-    /** Asks for all replicas of topics. The result lacks those of brokers that do not answer. It does not fail. */
-    public CompletableFuture<Collection<ReplicaSize>> ask(Collection<TopicImage> topics) {
+    /** Asks for all replicas of partitions. The result lacks those of brokers that do not answer. It does not fail. */
+    public CompletableFuture<Collection<ReplicaSize>> ask(Collection<TopicPartition> partitions) {
+        MetadataImage image = metadata.get();
         Map<Integer, Map<String, DescribableLogDirTopic>> byBroker = new HashMap<>();
-        for (TopicImage topic : topics) {
-            for (UpdateMetadataPartitionState partition : topic.partitions()) {
-                if (partition != null) {
-                    for (int replica : partition.replicas()) {
-                        byBroker.computeIfAbsent(replica, id -> new LinkedHashMap<>())
-                                .computeIfAbsent(topic.name(), name -> new DescribableLogDirTopic().setTopic(name))
-                                .partitions()
-                                .add(partition.partitionIndex());
-                    }
-                }
+        for (TopicPartition partition : partitions) {
+            PartitionImage state = image.partition(partition);
+            for (int replica : state == null ? List.<Integer>of() : state.replicas()) {
+                byBroker.computeIfAbsent(replica, id -> new LinkedHashMap<>())
+                        .computeIfAbsent(partition.topic(), name -> new DescribableLogDirTopic().setTopic(name))
+                        .partitions()
+                        .add(partition.partition());
             }
         }
         Map<Integer, DescribeLogDirsRequestData> requests = new HashMap<>();

@@ -2,9 +2,9 @@ package io.barnabas.console.cluster;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.cluster.ReplicaSizes.ReplicaSize;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,17 +60,15 @@ public final class TopicStatistics {
     public Map<TopicPartition, Content> read(Collection<TopicImage> topics) {
         List<TopicPartition> partitions = new ArrayList<>();
         for (TopicImage topic : topics) {
-            for (UpdateMetadataPartitionState state : topic.partitions()) {
-                if (state != null) {
-                    partitions.add(new TopicPartition(topic.name(), state.partitionIndex()));
-                }
+            for (PartitionImage state : topic.partitions()) {
+                partitions.add(new TopicPartition(topic.name(), state.partitionIndex()));
             }
         }
         CompletableFuture<Map<TopicPartition, Long>> starts = offsets.ask(partitions, PartitionOffsets.EARLIEST);
         CompletableFuture<Map<TopicPartition, Long>> recent =
                 offsets.ask(partitions, time.milliseconds() - TimeUnit.SECONDS.toMillis(WINDOW_S));
         CompletableFuture<Map<TopicPartition, Long>> ends = offsets.ask(partitions, PartitionOffsets.LATEST);
-        Map<TopicPartition, long[]> bytes = bytes(sizes.ask(topics).join());
+        Map<TopicPartition, long[]> bytes = bytes(sizes.ask(partitions).join());
         return join(bytes, starts.join(), recent.join(), ends.join());
     }
 

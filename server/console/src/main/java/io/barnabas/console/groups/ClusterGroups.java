@@ -11,11 +11,11 @@ import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.message.OffsetFetchRequestData;
 import io.barnabas.common.message.OffsetFetchResponseData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.BrokerClient;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,8 +108,8 @@ public final class ClusterGroups {
         Collection<Integer> stopped = new TreeSet<>();
         TopicImage topic = image.topic(InternalTopics.GROUP_METADATA);
         if (topic != null) {
-            for (UpdateMetadataPartitionState partition : topic.partitions()) {
-                if (partition != null && !image.brokers().containsKey(partition.leader())) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (!image.brokers().containsKey(partition.leader())) {
                     stopped.addAll(partition.replicas());
                 }
             }
@@ -121,8 +121,7 @@ public final class ClusterGroups {
     /** The broker that coordinates a group, or {@link #NO_BROKER}. */
     public int coordinator(String id) {
         MetadataImage image = metadata.get();
-        UpdateMetadataPartitionState partition =
-                image.partition(InternalTopics.GROUP_METADATA, partitionOf.applyAsInt(id));
+        PartitionImage partition = image.partition(InternalTopics.GROUP_METADATA, partitionOf.applyAsInt(id));
         return partition != null && image.brokers().containsKey(partition.leader()) ? partition.leader() : NO_BROKER;
     }
 

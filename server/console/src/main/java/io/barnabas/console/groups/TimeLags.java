@@ -13,7 +13,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.barnabas.console.history;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.console.cluster.BrokerClient;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.barnabas.console.history;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -71,7 +71,7 @@ final class TopicRates {
     private void read(MetadataImage image, List<String> topics) {
         List<TopicPartition> partitions = new ArrayList<>();
         for (String name : topics) {
-            for (int i = 0; i < image.topic(name).partitions().size(); i++) {
+            for (int i = 0; i < image.topic(name).indexLimit(); i++) {
                 partitions.add(new TopicPartition(name, i));
             }
         }
@@ -83,7 +83,7 @@ final class TopicRates {
     }
 
     private static Reading next(TopicImage topic, Reading last, Map<TopicPartition, Long> found, long nowNs) {
-        long[] now = new long[topic.partitions().size()];
+        long[] now = new long[topic.indexLimit()];
         Arrays.fill(now, UNKNOWN);
         System.arraycopy(last.ends(), 0, now, 0, Math.min(last.ends().length, now.length));
         long messages = 0;

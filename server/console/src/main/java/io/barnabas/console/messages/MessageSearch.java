@@ -6,12 +6,12 @@ import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchResponseData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -231,7 +231,7 @@ public final class MessageSearch {
     }
 
     private int leader(String topic, int partition) {
-        UpdateMetadataPartitionState state = metadata.get().partition(topic, partition);
+        PartitionImage state = metadata.get().partition(topic, partition);
         return state == null ? -1 : state.leader();
     }
 

@@ -14,8 +14,8 @@ import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.storage.validation.SchemaId;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -169,7 +169,7 @@ public final class MessagesPage implements Page {
         Form form = new Form(
                 name,
                 request.parameter(PARTITION),
-                topic.partitions().size() - 1,
+                topic.indexLimit() - 1,
                 request.parameter(OFFSET),
                 request.parameter(TIME),
                 request.parameter(KEY),

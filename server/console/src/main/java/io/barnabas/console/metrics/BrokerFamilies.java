@@ -2,9 +2,9 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.Listener;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.space.DiskSpace.Room;

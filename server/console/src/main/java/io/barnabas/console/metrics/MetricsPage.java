@@ -2,8 +2,8 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.console.groups.GroupLag;
 import io.barnabas.http.Response;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.barnabas.console.metrics;
 import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.metrics.Family.Type;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.metrics.PartitionMetric;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +109,7 @@ final class PartitionFamilies {
     }
 
     private boolean isPreferred(Partition partition, Leader leader) {
-        UpdateMetadataPartitionState state = metadata.partition(
+        PartitionImage state = metadata.partition(
                 partition.topicPartition().topic(), partition.topicPartition().partition());
         return state != null && !state.replicas().isEmpty() && state.replicas().get(0) == leader.leaderId();
     }

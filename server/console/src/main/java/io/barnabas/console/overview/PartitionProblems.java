@@ -1,12 +1,12 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -102,7 +102,7 @@ final class PartitionProblems {
     }
 
     private boolean hasLiveReplica(TopicPartition partition) {
-        UpdateMetadataPartitionState state = metadata.partition(partition.topic(), partition.partition());
+        PartitionImage state = metadata.partition(partition.topic(), partition.partition());
         return state.replicas().stream()
                 .anyMatch(id -> metadata.brokers().containsKey(id)
                         && !state.offlineReplicas().contains(id));

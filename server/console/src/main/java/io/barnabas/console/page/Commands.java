@@ -2,9 +2,9 @@ package io.barnabas.console.page;
 
 import io.barnabas.common.Node;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.server.config.Listener;
 import io.barnabas.server.config.ListenerConfig;
-import io.barnabas.server.metadata.BrokerImage;
 
 /**
  * Writes commands for the user to copy.
@@ -18,7 +18,7 @@ public record Commands(String server, boolean isSecured) {
      *
      * @param registered this broker; null if it is not known to the cluster at the moment
      */
-    public static Commands of(ListenerConfig listeners, BrokerImage registered) {
+    public static Commands of(ListenerConfig listeners, BrokerRegistration registered) {
         Listener first = listeners.advertisedListeners().get(0);
         Node node = registered == null ? null : registered.node(first.name());
         return new Commands(

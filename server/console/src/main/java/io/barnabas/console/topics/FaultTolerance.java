@@ -1,17 +1,16 @@
 package io.barnabas.console.topics;
 
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import java.util.List;
-import java.util.Objects;
 
 /** Calculates how many brokers can fail while clients go on using a topic, and what would make it more. */
 public final class FaultTolerance {
     private final String topic;
-    private final List<UpdateMetadataPartitionState> partitions;
+    private final List<PartitionImage> partitions;
     private final MetadataImage metadata;
     private final int minInSync;
     private final Commands commands;
@@ -21,7 +20,7 @@ public final class FaultTolerance {
     /** @param minInSync the topic's min.insync.replicas */
     FaultTolerance(TopicImage topic, MetadataImage metadata, int minInSync, Commands commands) {
         this.topic = topic.name();
-        this.partitions = topic.partitions().stream().filter(Objects::nonNull).toList();
+        this.partitions = topic.partitions();
         this.metadata = metadata;
         this.minInSync = minInSync;
         this.commands = commands;

@@ -1,8 +1,8 @@
 package io.barnabas.console.topics;
 
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 
 /**
  * The numbers of leaderless and under-replicated partitions of a topic.
@@ -14,13 +14,11 @@ public record PartitionHealth(int leaderless, int underReplicated) {
     static PartitionHealth of(TopicImage topic, MetadataImage image) {
         int leaderless = 0;
         int underReplicated = 0;
-        for (UpdateMetadataPartitionState partition : topic.partitions()) {
-            if (partition != null) {
-                if (!image.brokers().containsKey(partition.leader())) {
-                    leaderless++;
-                } else if (partition.isr().size() < partition.replicas().size()) {
-                    underReplicated++;
-                }
+        for (PartitionImage partition : topic.partitions()) {
+            if (!image.brokers().containsKey(partition.leader())) {
+                leaderless++;
+            } else if (partition.isr().size() < partition.replicas().size()) {
+                underReplicated++;
             }
         }
         return new PartitionHealth(leaderless, underReplicated);

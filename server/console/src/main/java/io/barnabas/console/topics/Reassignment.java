@@ -1,7 +1,7 @@
 package io.barnabas.console.topics;
 
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,8 +16,7 @@ final class Reassignment {
     private Reassignment() {}
 
     /** Gives each partition two more replicas if there are enough brokers. All brokers get equally many. */
-    static String withMoreReplicas(
-            String topic, List<UpdateMetadataPartitionState> partitions, MetadataImage metadata) {
+    static String withMoreReplicas(String topic, List<PartitionImage> partitions, MetadataImage metadata) {
         List<Integer> brokers = metadata.brokers().keySet().stream().sorted().toList();
         return partitions.stream()
                 .map(partition ->
@@ -26,7 +25,7 @@ final class Reassignment {
                 .collect(Collectors.joining(",", "{\"version\":1,\"partitions\":[", "]}"));
     }
 
-    private static List<Integer> replicas(UpdateMetadataPartitionState partition, List<Integer> brokers) {
+    private static List<Integer> replicas(PartitionImage partition, List<Integer> brokers) {
         List<Integer> replicas = new ArrayList<>(partition.replicas());
         for (int i = 0; i < brokers.size() && replicas.size() < REPLICAS; i++) {
             int broker = brokers.get((partition.partitionIndex() + i) % brokers.size());

@@ -3,7 +3,6 @@ package io.barnabas.console.topics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicSettings.Setting;
@@ -24,13 +23,13 @@ import io.barnabas.console.page.Slice;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.ListenerConfig;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -176,7 +175,7 @@ public final class TopicPage implements Page {
 
     private Slice<PartitionRow> partitions(Request request, TopicImage topic, Map<TopicPartition, Content> contents) {
         return Slice.of(
-                        topic.partitions().stream().filter(Objects::nonNull).toList(),
+                        topic.partitions(),
                         request.parameter(Slice.FROM),
                         from -> Address.of(PATH, NAME, topic.name(), Slice.FROM, from))
                 .map(partition -> row(
@@ -185,7 +184,7 @@ public final class TopicPage implements Page {
                         contents.get(new TopicPartition(topic.name(), partition.partitionIndex()))));
     }
 
-    private PartitionRow row(String topic, UpdateMetadataPartitionState partition, Content content) {
+    private PartitionRow row(String topic, PartitionImage partition, Content content) {
         boolean isLed = metadata.get().brokers().containsKey(partition.leader());
         return new PartitionRow(
                 partition.partitionIndex(),
@@ -221,10 +220,8 @@ public final class TopicPage implements Page {
     /** The replication factor. A reassignment can give partitions different ones, so this is the lowest. */
     static int replicas(TopicImage topic) {
         int lowest = Integer.MAX_VALUE;
-        for (UpdateMetadataPartitionState partition : topic.partitions()) {
-            if (partition != null) {
-                lowest = Math.min(lowest, partition.replicas().size());
-            }
+        for (PartitionImage partition : topic.partitions()) {
+            lowest = Math.min(lowest, partition.replicas().size());
         }
         return lowest == Integer.MAX_VALUE ? 0 : lowest;
     }

@@ -14,9 +14,9 @@ import io.barnabas.console.page.GroupTable;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.config.keys.BarnabasConfigs;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -5,8 +5,8 @@ import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.List;
 
 /** Describes clusters. */

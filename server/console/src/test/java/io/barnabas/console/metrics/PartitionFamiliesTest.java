@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.cluster.LeaderAndIsrState;
 import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

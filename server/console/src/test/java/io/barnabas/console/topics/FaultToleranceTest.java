@@ -8,7 +8,7 @@ import io.barnabas.common.Json;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Commands;
-import io.barnabas.server.metadata.MetadataImage;
+import io.barnabas.metadata.MetadataImage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -45,7 +45,7 @@ final class EmbeddedBroker {
             starting.shutdown();
             throw new IllegalStateException("Broker " + config.brokerId() + " cannot start: " + e.getMessage(), e);
         }
-        starting.metadata().addListener(onMetadataChange);
+        starting.metadata().addListener((image, delta) -> onMetadataChange.run());
         server = starting;
         listeners = config.listeners().listeners().stream()
                 .map(each -> each.withPort(starting.boundPort(each.name())))

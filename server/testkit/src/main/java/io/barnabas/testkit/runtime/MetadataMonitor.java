@@ -1,7 +1,7 @@
 package io.barnabas.testkit.runtime;
 
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.KafkaServer;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -45,7 +45,7 @@ final class MetadataMonitor {
     void awaitInSync(int brokerId) {
         await("broker " + brokerId + " is in sync", image -> image.topicNames().stream()
                 .flatMap(topic -> image.topic(topic).partitions().stream())
-                .filter(partition -> partition != null && partition.replicas().contains(brokerId))
+                .filter(partition -> partition.replicas().contains(brokerId))
                 .allMatch(partition -> partition.isr().contains(brokerId)));
     }
 

@@ -13,6 +13,7 @@ import io.barnabas.coordinator.group.GroupCounts;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -21,7 +22,6 @@ import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.coordinator.runtime.TransactionQuestion;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.TopicImage;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,9 +106,7 @@ public final class GroupCoordinator {
     /** Which partition of {@code __consumer_offsets} keeps the group. */
     public int partitionFor(String groupId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.GROUP_METADATA);
-        int partitions = topic == null
-                ? config.getInt("offsets.topic.num.partitions")
-                : topic.partitions().size();
+        int partitions = topic == null ? config.getInt("offsets.topic.num.partitions") : topic.indexLimit();
         return GroupPartitioner.partitionFor(groupId, partitions);
     }
 

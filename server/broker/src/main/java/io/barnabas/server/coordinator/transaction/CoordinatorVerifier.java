@@ -3,7 +3,6 @@ package io.barnabas.server.coordinator.transaction;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.metrics.Histogram;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -12,10 +11,11 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
-import io.barnabas.server.metadata.TopicImage;
 import io.barnabas.server.replica.TransactionVerifier;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -113,8 +113,7 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
         if (topic == null || topic.partitionCount() == 0) {
             return null;
         }
-        UpdateMetadataPartitionState state =
-                topic.partition(GroupPartitioner.partitionFor(transactionalId, topic.partitionCount()));
+        PartitionImage state = topic.partition(GroupPartitioner.partitionFor(transactionalId, topic.indexLimit()));
         EndPoint endPoint = state == null ? null : endPoints.apply(state.leader());
         return endPoint == null ? null : queueTo(state.leader(), endPoint);
     }

@@ -17,6 +17,7 @@ import io.barnabas.coordinator.transaction.TransactionFilter;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -25,7 +26,6 @@ import io.barnabas.server.coordinator.runtime.ShardResponses;
 import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.TopicImage;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,9 +150,7 @@ public final class TransactionCoordinator {
     /** Which partition of {@code __transaction_state} keeps the transactional id. */
     public int partitionFor(String transactionalId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.TRANSACTION_STATE);
-        int partitions = topic == null
-                ? config.getInt("transaction.state.log.num.partitions")
-                : topic.partitions().size();
+        int partitions = topic == null ? config.getInt("transaction.state.log.num.partitions") : topic.indexLimit();
         return GroupPartitioner.partitionFor(transactionalId, partitions);
     }
 

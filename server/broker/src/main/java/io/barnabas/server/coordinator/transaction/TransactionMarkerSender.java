@@ -2,7 +2,6 @@ package io.barnabas.server.coordinator.transaction;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.WriteTxnMarkersResponseData;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -11,9 +10,10 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.transaction.TransactionMarker;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class TransactionMarkerSender {
         this.endPoints = endPoints;
         this.metadataCache = metadataCache;
         this.executor = executor;
-        metadataCache.addListener(() -> execute(this::onMetadataChange));
+        metadataCache.addListener((image, delta) -> execute(this::onMetadataChange));
     }
 
     /**
@@ -135,7 +135,7 @@ public final class TransactionMarkerSender {
         List<TopicPartition> leaderless = new ArrayList<>();
         List<TopicPartition> deleted = new ArrayList<>();
         for (TopicPartition partition : marker.partitions()) {
-            UpdateMetadataPartitionState state = image.partition(partition.topic(), partition.partition());
+            PartitionImage state = image.partition(partition.topic(), partition.partition());
             if (state == null) {
                 // No partition is known before the first UpdateMetadata. That does not mean it was deleted.
                 (informed ? deleted : leaderless).add(partition);

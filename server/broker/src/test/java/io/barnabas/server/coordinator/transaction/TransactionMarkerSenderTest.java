@@ -22,10 +22,10 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordinator.transaction.ProducerIdAndEpoch;
 import io.barnabas.coordinator.transaction.TransactionMarker;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.controller.FakeLinks;
 import io.barnabas.server.link.LinkException;
-import io.barnabas.server.metadata.BrokerImage;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ManualLoop;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class TransactionMarkerSenderTest {
             sender.open((marker, partitions) -> written.add(marker.transactionalId() + partitions));
 
     private EndPoint endPointOf(int broker) {
-        BrokerImage image = metadata.image().brokers().get(broker);
+        BrokerRegistration image = metadata.image().brokers().get(broker);
         Node node = image == null ? null : image.node("PLAINTEXT");
         return node == null ? null : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, node.host(), node.port());
     }

@@ -1,9 +1,10 @@
-package io.barnabas.server.metadata;
+package io.barnabas.metadata;
 
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable map whose copies share their unchanged parts. A change copies only one of 256 small maps, so that single updates
@@ -26,6 +27,7 @@ final class PersistentMap<K, V> {
         return (PersistentMap<K, V>) EMPTY;
     }
 
+    @Nullable
     V get(K key) {
         return shards[shardOf(key)].get(key);
     }
@@ -68,6 +70,7 @@ final class PersistentMap<K, V> {
             this.size = base.size;
         }
 
+        @Nullable
         V get(K key) {
             return shards[shardOf(key)].get(key);
         }

@@ -1,32 +1,38 @@
-package io.barnabas.server.metadata;
+package io.barnabas.metadata;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The cluster at one moment. Immutable. */
+/**
+ * The cluster at one moment: live brokers, topics by name and by id, and their partitions. It is immutable, and shares its
+ * unchanged parts with the image from which a {@link MetadataDelta} has made it.
+ *
+ * <p>The controller and its standbys build theirs from ZooKeeper, and brokers from the controller's requests.
+ */
 public final class MetadataImage {
-    /** Before the first UpdateMetadata. */
+    /** A cluster of which nothing is known. */
     public static final MetadataImage EMPTY =
             new MetadataImage(-1, Map.of(), PersistentMap.empty(), PersistentMap.empty());
 
-    private final int controllerId;
-    private final Map<Integer, BrokerImage> brokers;
-    private final PersistentMap<String, TopicImage> topics;
-    private final PersistentMap<Uuid, String> topicNames;
+    final int controllerId;
+    final Map<Integer, BrokerRegistration> brokers;
+    final PersistentMap<String, TopicImage> topics;
+    final PersistentMap<Uuid, String> namesById;
 
     MetadataImage(
             int controllerId,
-            Map<Integer, BrokerImage> brokers,
+            Map<Integer, BrokerRegistration> brokers,
             PersistentMap<String, TopicImage> topics,
-            PersistentMap<Uuid, String> topicNames) {
+            PersistentMap<Uuid, String> namesById) {
         this.controllerId = controllerId;
         this.brokers = brokers;
         this.topics = topics;
-        this.topicNames = topicNames;
+        this.namesById = namesById;
     }
 
     /** The controller's broker id, -1 when there is none alive. */
@@ -34,25 +40,26 @@ public final class MetadataImage {
         return brokers.containsKey(controllerId) ? controllerId : -1;
     }
 
-    /** Live brokers by id, in no order. */
-    public Map<Integer, BrokerImage> brokers() {
+    /** Live brokers in the order of their ids. Only the controller knows their epochs. */
+    public Map<Integer, BrokerRegistration> brokers() {
         return brokers;
     }
 
-    /** The topic, or null. */
-    public TopicImage topic(String name) {
+    public @Nullable TopicImage topic(String name) {
         return topics.get(name);
     }
 
-    /** The partition, or null. */
-    public UpdateMetadataPartitionState partition(String topic, int partition) {
+    public @Nullable PartitionImage partition(String topic, int partition) {
         TopicImage image = topics.get(topic);
         return image == null ? null : image.partition(partition);
     }
 
-    /** The name of the topic with that id, or null. */
-    public String topicName(Uuid topicId) {
-        return topicNames.get(topicId);
+    public @Nullable PartitionImage partition(TopicPartition partition) {
+        return partition(partition.topic(), partition.partition());
+    }
+
+    public @Nullable String topicName(Uuid topicId) {
+        return namesById.get(topicId);
     }
 
     /** The id of the topic, {@link Uuid#ZERO_UUID} when there is no such topic or it has none. */
@@ -65,13 +72,14 @@ public final class MetadataImage {
         return topics.size();
     }
 
+    /** Visits the topics in no order. */
     public void forEachTopic(Consumer<TopicImage> action) {
         topics.forEach((name, topic) -> action.accept(topic));
     }
 
     /** Whether a broker that is alive leads the partition. */
     public boolean hasLeader(String topic, int partition) {
-        UpdateMetadataPartitionState state = partition(topic, partition);
+        PartitionImage state = partition(topic, partition);
         return state != null && brokers.containsKey(state.leader());
     }
 
@@ -80,13 +88,5 @@ public final class MetadataImage {
         List<String> names = new ArrayList<>(topics.size());
         topics.forEach((name, topic) -> names.add(name));
         return names;
-    }
-
-    PersistentMap<String, TopicImage> topics() {
-        return topics;
-    }
-
-    PersistentMap<Uuid, String> namesById() {
-        return topicNames;
     }
 }
