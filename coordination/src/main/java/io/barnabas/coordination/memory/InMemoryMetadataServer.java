@@ -9,6 +9,7 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The znode tree that {@link InMemoryMetadataStore} sessions share. Transactions are serial, because every method holds the
@@ -26,6 +28,8 @@ import java.util.function.LongSupplier;
  */
 public final class InMemoryMetadataServer {
     private static final int SESSION_TIMEOUT_MS = 18_000;
+    /** As in a multi-read of ZooKeeper with its default limit. */
+    private static final int NODES_PER_READ = 511;
 
     private final Executor executor;
     private final int sessionTimeoutMs;
@@ -33,6 +37,7 @@ public final class InMemoryMetadataServer {
     private final Map<String, Znode> tree = new TreeMap<>();
     private final Map<String, Set<Watcher>> dataWatches = new HashMap<>();
     private final Map<String, Set<Watcher>> childWatches = new HashMap<>();
+    private final Map<String, Set<Watcher>> treeWatches = new TreeMap<>();
     private long zxid;
     private final Set<Long> sessions = new TreeSet<>();
     private long requests;
@@ -127,6 +132,18 @@ public final class InMemoryMetadataServer {
         return new Node(znode.data, znode.stat);
     }
 
+    synchronized List<Optional<Node>> getAll(List<String> paths) {
+        requests += (paths.size() + NODES_PER_READ - 1) / NODES_PER_READ;
+        return paths.stream().map(path -> Optional.ofNullable(peek(path))).toList();
+    }
+
+    /** Replaces the session's watch of a tree. */
+    synchronized void watchTree(String path, InMemoryMetadataStore session, @Nullable Watcher watcher) {
+        requests++;
+        treeWatches.getOrDefault(path, new HashSet<>()).removeIf(w -> w.session() == session);
+        watch(treeWatches, path, watcher);
+    }
+
     synchronized Optional<Stat> exists(String path, Watcher watcher) {
         requests++;
         watch(dataWatches, path, watcher);
@@ -159,6 +176,10 @@ public final class InMemoryMetadataServer {
         }
         dataChanges.forEach(path -> fire(dataWatches, path));
         childChanges.forEach(path -> fire(childWatches, path));
+        treeWatches.forEach((root, watchers) -> dataChanges.stream()
+                .filter(path -> (path + "/").startsWith(root + "/"))
+                .forEach(path -> watchers.forEach(
+                        w -> w.session().fireOrLose(() -> w.watch().onChange(path)))));
         observer.accept(writes);
         return results;
     }
@@ -168,6 +189,7 @@ public final class InMemoryMetadataServer {
         sessions.remove(sessionId);
         dataWatches.values().forEach(watchers -> watchers.removeIf(w -> w.session() == session));
         childWatches.values().forEach(watchers -> watchers.removeIf(w -> w.session() == session));
+        treeWatches.values().forEach(watchers -> watchers.removeIf(w -> w.session() == session));
         List<Write> deletions = tree.entrySet().stream()
                 .filter(entry -> entry.getValue().stat.ephemeralOwner() == sessionId)
                 .map(entry -> Write.delete(entry.getKey(), entry.getValue().stat.version()))

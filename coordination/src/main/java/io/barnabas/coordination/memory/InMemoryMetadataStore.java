@@ -28,6 +28,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
     private final Queue<Operation<?>> waiting = new ArrayDeque<>();
     private final Set<Operation<?>> inFlight = new LinkedHashSet<>();
     private final Queue<Runnable> unseen = new ArrayDeque<>();
+    private final Queue<Object> undelivered = new ArrayDeque<>();
     private long sessionId;
     /** Incremented with every lost connection. Replies of an older connection are dropped. */
     private int connection;
@@ -151,6 +152,29 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
+        return paths.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : read(paths.get(0), () -> server.getAll(paths));
+    }
+
+    @Override
+    public CompletableFuture<Void> watchTree(String path, Watch watch) {
+        return read(path, () -> {
+            server.watchTree(path, this, watcher(watch));
+            return null;
+        });
+    }
+
+    @Override
+    public void unwatchTree(String path) {
+        read(path, () -> {
+            server.watchTree(path, this, null);
+            return null;
+        });
+    }
+
+    @Override
     public CompletableFuture<Optional<Stat>> exists(String path, Watch watch) {
         return read(path, () -> server.exists(path, watcher(watch)));
     }
@@ -216,6 +240,31 @@ public final class InMemoryMetadataStore implements MetadataStore {
             ofSession = sessionId;
         }
         ways.toClient().execute(() -> arrive(ofSession, news));
+    }
+
+    /** A watch of a tree has fired. As with ZooKeeper, the notification is lost with the connection. */
+    void fireOrLose(Runnable news) {
+        int ofConnection;
+        synchronized (this) {
+            if (closed || suspended) {
+                return;
+            }
+            ofConnection = connection;
+            undelivered.add(news);
+        }
+        ways.toClient().execute(() -> {
+            synchronized (this) {
+                if (!undelivered.remove(news) || ofConnection != connection) {
+                    return;
+                }
+            }
+            news.run();
+        });
+    }
+
+    /** Whether the client is connected, and has been told of all changes of its session and of watched trees. */
+    public synchronized boolean isUpToDate() {
+        return !suspended && undelivered.isEmpty();
     }
 
     private void arrive(long ofSession, Runnable news) {
@@ -318,7 +367,15 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     private void tell(Consumer<SessionStateListener> news) {
-        ways.atClient().execute(() -> listeners.forEach(news));
+        synchronized (this) {
+            undelivered.add(news);
+        }
+        ways.atClient().execute(() -> {
+            listeners.forEach(news);
+            synchronized (this) {
+                undelivered.remove(news);
+            }
+        });
     }
 
     private static <T> List<T> drained(Collection<T> queue) {

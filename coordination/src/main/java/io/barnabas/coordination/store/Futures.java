@@ -18,6 +18,27 @@ public final class Futures {
         return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
     }
 
+    /** The values of all futures, in their order. */
+    public static <T> CompletableFuture<List<T>> values(List<CompletableFuture<T>> futures) {
+        return all(futures)
+                .thenApply(
+                        nothing -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Returns the value of a read, or empty if there is no such node. */
+    public static <T> CompletableFuture<Optional<T>> optional(CompletableFuture<T> read) {
+        return orElse(read.thenApply(Optional::of), Code.NO_NODE, Optional.empty());
+    }
+
+    /** Splits a list into views of at most this size, one for each request. */
+    public static <T> List<List<T>> chunks(List<T> list, int size) {
+        List<List<T>> chunks = new ArrayList<>();
+        for (int from = 0; from < list.size(); from += size) {
+            chunks.add(list.subList(from, Math.min(list.size(), from + size)));
+        }
+        return chunks;
+    }
+
     /** Returns the future's value, or {@code other} if the store answers with this code. */
     public static <T> CompletableFuture<T> orElse(CompletableFuture<T> future, Code code, T other) {
         return future.handle((value, thrown) -> {

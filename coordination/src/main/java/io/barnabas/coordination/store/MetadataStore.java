@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The store of the cluster's shared state: a tree of small versioned nodes that are written in transactions. Ephemeral nodes last
- * as long as the session that created them. Watches fire once.
+ * as long as the session that created them. Watches fire once, except those of {@link #watchTree}.
  *
  * <p>Contract of the futures: they complete on the store's own thread, in the order the store answered; continuations
  * must not block. Failures are {@link MetadataStoreException}s.
@@ -91,7 +91,7 @@ public interface MetadataStore extends AutoCloseable {
     record WriteResult(String path, Optional<Stat> stat) {}
 
     /**
-     * Called once, on the store's thread, when the read node has changed, or may have changed while there was no
+     * Called on the store's thread, when the read node has changed, or may have changed while there was no
      * connection. It ends with the session. It must not block.
      */
     @FunctionalInterface
@@ -120,6 +120,24 @@ public interface MetadataStore extends AutoCloseable {
 
     /** The node, and a watch on its data; a watch on a missing node is set by {@link #exists(String, Watch)} only. */
     CompletableFuture<Node> get(String path, Watch watch);
+
+    /**
+     * Reads many small nodes with few requests, and not as one transaction. It sets no watches.
+     *
+     * @param paths some thousands at most, because all are read at the same time
+     * @return a result for each path, in their order; empty if there is no such node
+     */
+    CompletableFuture<List<Optional<Node>>> getAll(List<String> paths);
+
+    /**
+     * Reports every node at or below the path that is created, set or deleted. A report arrives before the reply to any
+     * request that the store has served after the change. Changes are missed without a connection, so the watch is of no
+     * use after {@link SessionStateListener#onSuspended}. Fails with UNSUPPORTED before ZooKeeper 3.6.
+     */
+    CompletableFuture<Void> watchTree(String path, Watch watch);
+
+    /** Ends the {@link #watchTree} of the path. This session's other watches on that very node may fire. */
+    void unwatchTree(String path);
 
     /** Returns the node's version numbers if it exists. The watch also fires when the node is created. */
     CompletableFuture<Optional<Stat>> exists(String path, Watch watch);

@@ -19,6 +19,8 @@ public final class MetadataStoreException extends CoordinationException {
         /** The session ended; a write may have happened before. */
         SESSION_EXPIRED,
         NO_AUTH,
+        /** The server is too old for the request. */
+        UNSUPPORTED,
         OTHER;
 
         /** Whether a write that failed so may nevertheless have been done. */

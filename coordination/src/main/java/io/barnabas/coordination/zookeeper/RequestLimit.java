@@ -31,6 +31,11 @@ final class RequestLimit {
         this.chroot = chroot;
     }
 
+    /** The limit in bytes. The client applies it to replies, and closes the connection if one is larger. */
+    int maxBytes() {
+        return maxBytes;
+    }
+
     /** Returns the error for the client if the transaction is too large. */
     Optional<ApiException> refusal(List<Write> writes) {
         long bytes =

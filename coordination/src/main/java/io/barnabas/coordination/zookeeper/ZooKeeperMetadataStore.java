@@ -17,9 +17,12 @@ import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
 import org.apache.curator.framework.api.transaction.TransactionOp;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.Watcher;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,11 @@ import org.slf4j.LoggerFactory;
 public final class ZooKeeperMetadataStore implements MetadataStore {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
     private static final int ANSWER_TIMEOUT_MS = 30_000;
+    /** The room for each znode in the reply to a multi-read. A partition's state takes about 200 bytes. */
+    private static final int BYTES_PER_READ = 2_048;
+    /** Fewer znodes are read one by one. So the tools of a small cluster never surprise an old server. */
+    private static final int MIN_MULTI_READ = 8;
+
     static final String IDENTITY_ADVICE = "It does not know the identity of the client. A server with SASL needs"
             + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
 
@@ -38,6 +46,12 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     private final String chroot;
 
     private final RequestLimit limit;
+    /** A server before 3.6 closes the connection after a request that it does not know, so it gets no second one. */
+    private volatile boolean oldServer;
+    /** Znodes were found that are too large to be read together. */
+    private volatile boolean largeNodes;
+    /** The last change of a persistent watch. A repeated request must not overtake the next one. */
+    private CompletableFuture<?> treeWatches = CompletableFuture.completedFuture(null);
 
     ZooKeeperMetadataStore(ZooKeeperSession session, String chroot) {
         this.session = session;
@@ -55,6 +69,102 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         .inBackground(callback)
                         .forPath(absolute(path)),
                 event -> new Node(checked(event, path).getData(), stat(event.getStat())));
+    }
+
+    @Override
+    public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
+        List<CompletableFuture<List<Optional<Node>>>> reads = new ArrayList<>();
+        for (List<String> chunk : Futures.chunks(paths, Math.max(1, limit.maxBytes() / BYTES_PER_READ))) {
+            reads.add(
+                    oldServer || largeNodes || chunk.size() < MIN_MULTI_READ
+                            ? getEach(chunk)
+                            : multiRead(chunk).exceptionallyCompose(failure -> getEach(chunk)));
+        }
+        return Futures.values(reads)
+                .thenApply(chunks -> chunks.stream().flatMap(List::stream).toList());
+    }
+
+    /** It is not repeated: a reply that is too large would break every connection. */
+    private CompletableFuture<List<Optional<Node>>> multiRead(List<String> paths) {
+        return session.send(
+                paths.get(0),
+                Delivery.ONCE,
+                (curator, onReply) -> MultiRead.start(
+                        curator,
+                        paths.stream().map(this::absolute).toList(),
+                        (code, results) -> onReply.accept(code, () -> nodes(paths, code, results))));
+    }
+
+    private List<Optional<Node>> nodes(List<String> paths, int code, @Nullable List<OpResult> results) {
+        if (results == null) {
+            throw failure(code, paths.get(0));
+        }
+        List<Optional<Node>> nodes = new ArrayList<>(results.size());
+        for (OpResult result : results) {
+            if (result instanceof OpResult.GetDataResult found) {
+                nodes.add(Optional.of(new Node(found.getData(), stat(found.getStat()))));
+            } else if (((OpResult.ErrorResult) result).getErr() == Code.NONODE.intValue()) {
+                nodes.add(Optional.empty());
+            } else {
+                throw failure(((OpResult.ErrorResult) result).getErr(), paths.get(nodes.size()));
+            }
+        }
+        return nodes;
+    }
+
+    private CompletableFuture<List<Optional<Node>>> getEach(List<String> paths) {
+        return Futures.values(
+                        paths.stream().map(path -> Futures.optional(get(path))).toList())
+                .thenApply(nodes -> {
+                    long bytes = nodes.stream()
+                            .mapToLong(node -> node.map(Node::data)
+                                    .map(data -> data.length)
+                                    .orElse(0))
+                            .sum();
+                    if (bytes > limit.maxBytes() / 2) {
+                        largeNodes = true;
+                    }
+                    return nodes;
+                });
+    }
+
+    @Override
+    public CompletableFuture<Void> watchTree(String path, Watch watch) {
+        Watcher watcher = event -> {
+            // Without a path it is an event of the session.
+            if (event.getPath() != null) {
+                watch.onChange(event.getPath().substring(chroot.length()));
+            }
+        };
+        return changeTreeWatch(path, (curator, callback) -> curator.watchers()
+                .add()
+                .withMode(AddWatchMode.PERSISTENT_RECURSIVE)
+                .inBackground(callback)
+                .usingWatcher(watcher)
+                .forPath(absolute(path)));
+    }
+
+    @Override
+    public void unwatchTree(String path) {
+        // The removal of one watcher leaves the watch on the server, and servers before 3.9 cannot select persistent
+        // ones.
+        changeTreeWatch(path, (curator, callback) -> curator.watchers()
+                        .removeAll()
+                        .ofType(Watcher.WatcherType.Any)
+                        .inBackground(callback)
+                        .forPath(absolute(path)))
+                .whenComplete((nothing, thrown) -> LOG.debug("Ended the watch of {}", path, thrown));
+    }
+
+    private synchronized CompletableFuture<Void> changeTreeWatch(String path, ZooKeeperSession.Operation change) {
+        CompletableFuture<Void> changed = treeWatches
+                .handle((nothing, thrown) -> oldServer)
+                .thenCompose(unsupported -> unsupported
+                        ? CompletableFuture.failedFuture(failure(Code.UNIMPLEMENTED.intValue(), path))
+                        : session.send(path, Delivery.REPEATED, change, event -> checked(event, path)))
+                .thenApply(event -> null);
+        treeWatches = changed;
+        return changed;
     }
 
     @Override
@@ -235,7 +345,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     /** Returns the event unless it reports a failure. */
-    private static CuratorEvent checked(CuratorEvent event, String path) {
+    private CuratorEvent checked(CuratorEvent event, String path) {
         if (event.getResultCode() != Code.OK.intValue()) {
             throw failure(event.getResultCode(), path);
         }
@@ -246,8 +356,11 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         return new Stat(stat.getCzxid(), stat.getMzxid(), stat.getVersion(), stat.getEphemeralOwner(), stat.getCtime());
     }
 
-    private static MetadataStoreException failure(int rc, String path) {
+    private MetadataStoreException failure(int rc, String path) {
         Code code = Code.get(rc);
+        if (code == Code.UNIMPLEMENTED) {
+            oldServer = true;
+        }
         MetadataStoreException.Code ours = code == null
                 ? MetadataStoreException.Code.OTHER
                 : switch (code) {
@@ -259,6 +372,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         MetadataStoreException.Code.CONNECTION_LOSS;
                     case SESSIONEXPIRED, SESSIONMOVED -> MetadataStoreException.Code.SESSION_EXPIRED;
                     case NOAUTH, INVALIDACL, SESSIONCLOSEDREQUIRESASLAUTH -> MetadataStoreException.Code.NO_AUTH;
+                    case UNIMPLEMENTED -> MetadataStoreException.Code.UNSUPPORTED;
                     default -> MetadataStoreException.Code.OTHER;
                 };
         String advice = code == Code.INVALIDACL ? ". " + IDENTITY_ADVICE : "";

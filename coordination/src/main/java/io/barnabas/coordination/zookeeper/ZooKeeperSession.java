@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
 import org.apache.curator.framework.CuratorFramework;
@@ -62,12 +64,13 @@ final class ZooKeeperSession implements AutoCloseable {
         void start(CuratorFramework curator, BackgroundCallback callback) throws Exception;
     }
 
-    private record Request<T>(
-            String path,
-            Delivery delivery,
-            Operation operation,
-            Function<CuratorEvent, T> reply,
-            CompletableFuture<T> answer) {
+    /** Starts one request. With the reply, it passes on ZooKeeper's code and a function that returns or throws the result. */
+    @FunctionalInterface
+    interface Call<T> {
+        void start(CuratorFramework curator, BiConsumer<Integer, Supplier<T>> onReply) throws Exception;
+    }
+
+    private record Request<T>(String path, Delivery delivery, Call<T> call, CompletableFuture<T> answer) {
         void fail(MetadataStoreException.Code code, String reason) {
             answer.completeExceptionally(new MetadataStoreException(code, path, code + " for " + path + ": " + reason));
         }
@@ -168,7 +171,16 @@ final class ZooKeeperSession implements AutoCloseable {
      */
     <T> CompletableFuture<T> send(
             String path, Delivery delivery, Operation operation, Function<CuratorEvent, T> reply) {
-        Request<T> request = new Request<>(path, delivery, operation, reply, new CompletableFuture<>());
+        return send(
+                path,
+                delivery,
+                (client, onReply) -> operation.start(
+                        client, (same, event) -> onReply.accept(event.getResultCode(), () -> reply.apply(event))));
+    }
+
+    /** The same for a request whose reply is no event of Curator. */
+    <T> CompletableFuture<T> send(String path, Delivery delivery, Call<T> call) {
+        Request<T> request = new Request<>(path, delivery, call, new CompletableFuture<>());
         sendOrWait(request, -1);
         return request.answer();
     }
@@ -187,14 +199,14 @@ final class ZooKeeperSession implements AutoCloseable {
     }
 
     /** The lock keeps Curator from changing its connection or session between the check and the operation. */
-    private synchronized boolean trySendOrWait(Request<?> request, int lostConnection) throws Exception {
+    private synchronized <T> boolean trySendOrWait(Request<T> request, int lostConnection) throws Exception {
         int connection = connections;
         // The client reports failed requests before the lost connection, so that one may still count as open.
         if (sending && connection > lostConnection) {
             long beginNs = System.nanoTime();
-            request.operation().start(curator, (client, event) -> {
+            request.call().start(curator, (code, result) -> {
                 metrics.onReply(System.nanoTime() - beginNs);
-                onReply(request, connection, event);
+                onReply(request, connection, code, result);
             });
             return true;
         }
@@ -206,8 +218,7 @@ final class ZooKeeperSession implements AutoCloseable {
         sending = false;
     }
 
-    private <T> void onReply(Request<T> request, int connection, CuratorEvent event) {
-        int code = event.getResultCode();
+    private <T> void onReply(Request<T> request, int connection, int code, Supplier<T> result) {
         boolean lost = code == Code.CONNECTIONLOSS.intValue()
                 || code == Code.SESSIONEXPIRED.intValue()
                 || code == Code.AUTHFAILED.intValue();
@@ -216,7 +227,7 @@ final class ZooKeeperSession implements AutoCloseable {
             return;
         }
         try {
-            request.answer().complete(request.reply().apply(event));
+            request.answer().complete(result.get());
         } catch (RuntimeException | Error e) {
             request.answer().completeExceptionally(Failures.triage(e));
         }

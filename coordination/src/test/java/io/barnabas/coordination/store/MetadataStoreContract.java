@@ -2,6 +2,7 @@ package io.barnabas.coordination.store;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,10 +12,13 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every store. Runs with ZooKeeper and with the in-memory store. */
@@ -44,6 +48,57 @@ abstract class MetadataStoreContract {
         assertNull(Await.value(store.get("/a/b")).data());
         assertEquals(List.of("b"), Await.value(store.children("/a")));
         assertTrue(Await.value(store.children("/")).contains("a"));
+    }
+
+    @Test
+    void shouldReadManyNodesAtOnceAndSayWhichAreMissing() {
+        // Given
+        MetadataStore store = connect();
+        List<String> paths = IntStream.range(0, 1_200).mapToObj(i -> "/n" + i).toList();
+        Await.value(store.multi(paths.stream()
+                .filter(path -> !path.endsWith("7"))
+                .map(path -> Write.create(path, bytes(path)))
+                .toList()));
+
+        // When
+        List<Optional<MetadataStore.Node>> nodes = Await.value(store.getAll(paths));
+
+        // Then
+        assertEquals(
+                paths.stream().map(path -> path.endsWith("7") ? "" : path).toList(),
+                nodes.stream()
+                        .map(found -> found.map(node -> new String(node.data(), StandardCharsets.UTF_8))
+                                .orElse(""))
+                        .toList());
+        assertEquals(
+                Await.value(store.get("/n1")).stat(), nodes.get(1).orElseThrow().stat());
+    }
+
+    @Test
+    void shouldReportAllChangesOfATreeBeforeLaterRepliesUntilTheWatchEnds() {
+        // Given
+        MetadataStore store = connect();
+        MetadataStore other = connect();
+        Await.value(other.multi(List.of(Write.create("/a", null))));
+        List<String> changed = new CopyOnWriteArrayList<>();
+        Await.value(store.watchTree("/a", changed::add));
+
+        // When
+        Await.value(other.multi(
+                List.of(Write.create("/a/b", null), Write.create("/a/b/c", null), Write.create("/ab", null))));
+        Await.value(other.multi(List.of(Write.setData("/a/b/c", bytes("1"), 0))));
+        Await.value(other.multi(List.of(Write.delete("/a/b/c", 1))));
+
+        // Then
+        List<String> expected = List.of("/a/b", "/a/b/c", "/a/b/c", "/a/b/c");
+        assertEquals(expected, Await.value(store.get("/a").thenApply(node -> List.copyOf(changed))));
+
+        // When
+        store.unwatchTree("/a");
+        Await.value(store.multi(List.of(Write.create("/a/d", null))));
+
+        // Then
+        assertFalse(changed.contains("/a/d"));
     }
 
     @Test

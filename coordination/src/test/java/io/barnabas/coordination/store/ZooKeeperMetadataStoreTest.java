@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.zookeeper.SessionEvents;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
 import java.io.IOException;
@@ -17,11 +18,13 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
@@ -93,6 +96,27 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
         refusal(store, Write.create("/b", half), Write.create("/c", half));
         refusal(store, Write.delete("/" + "é".repeat(half.length), 0));
         assertEquals(largest, Await.value(store.get("/a")).data().length);
+    }
+
+    @Test
+    void shouldReadNodesThatDoNotFitIntoOneReply() {
+        // Given
+        MetadataStore store = connect();
+        List<String> paths = IntStream.range(0, 8).mapToObj(i -> "/n" + i).toList();
+        paths.forEach(path -> Await.value(store.multi(List.of(Write.create(path, new byte[DEFAULT_MAX_BYTES / 4])))));
+        assertEquals(
+                8,
+                Await.value(store.getAll(paths)).stream()
+                        .flatMap(Optional::stream)
+                        .count());
+        SessionEvents events = new SessionEvents();
+        store.addSessionStateListener(events);
+
+        // When
+        assertEquals(8, Await.value(store.getAll(paths)).size());
+
+        // Then
+        assertEquals(List.of(), events.seen());
     }
 
     @Test

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records the changes of a session's state. */
-final class SessionEvents implements SessionStateListener {
+public final class SessionEvents implements SessionStateListener {
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
-    List<String> seen() {
+    public List<String> seen() {
         return List.copyOf(seen);
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A metadata store that alters writes and reads.
@@ -15,13 +16,23 @@ import java.util.function.UnaryOperator;
  * @param tamper alters the writes
  * @param misread alters the data of a node that is read
  * @param hangs selects the paths whose reads never end if a new session begins during them
+ * @param unreported selects the paths whose changes the watch of a tree misses
  */
 record BrokenStore(
         MetadataStore store,
         UnaryOperator<List<MetadataStore.Write>> tamper,
         BinaryOperator<String> misread,
-        Predicate<String> hangs)
+        Predicate<String> hangs,
+        Predicate<String> unreported)
         implements MetadataStore {
+    BrokenStore(
+            MetadataStore store,
+            UnaryOperator<List<MetadataStore.Write>> tamper,
+            BinaryOperator<String> misread,
+            Predicate<String> hangs) {
+        this(store, tamper, misread, hangs, path -> false);
+    }
+
     BrokenStore(MetadataStore store, UnaryOperator<List<MetadataStore.Write>> tamper, BinaryOperator<String> misread) {
         this(store, tamper, misread, path -> false);
     }
@@ -44,6 +55,27 @@ record BrokenStore(
         }
         String text = misread.apply(path, new String(node.data(), StandardCharsets.UTF_8));
         return new Node(text.getBytes(StandardCharsets.UTF_8), node.stat());
+    }
+
+    @Override
+    public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
+        return store.getAll(paths).thenApply(nodes -> IntStream.range(0, paths.size())
+                .mapToObj(i -> nodes.get(i).map(node -> misread(paths.get(i), node)))
+                .toList());
+    }
+
+    @Override
+    public CompletableFuture<Void> watchTree(String path, Watch watch) {
+        return store.watchTree(path, changed -> {
+            if (!unreported.test(changed)) {
+                watch.onChange(changed);
+            }
+        });
+    }
+
+    @Override
+    public void unwatchTree(String path) {
+        store.unwatchTree(path);
     }
 
     @Override

@@ -44,12 +44,20 @@ class LayersTest {
         String factory = "io.barnabas.coordination.zookeeper.ResumingZooKeeperFactory";
         noClasses()
                 .that()
-                .haveNameNotMatching(factory + ".*|.*\\.ZooKeeperShell(\\$.*)?")
+                .haveNameNotMatching(factory + ".*|.*\\.(ZooKeeperShell|MultiRead)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo("org.apache.zookeeper.ZooKeeper")
                 .orShould()
                 .callMethodWhere(target(name("getZooKeeper")))
+                .check(product);
+        // Curator's transactions cannot read.
+        noClasses()
+                .that()
+                .haveSimpleName("MultiRead")
+                .should()
+                .accessTargetWhere(
+                        targetOwner(name("org.apache.zookeeper.ZooKeeper")).and(not(target(name("multi")))))
                 .check(product);
         // What Curator lacks. None of these methods sends a request.
         noClasses()
