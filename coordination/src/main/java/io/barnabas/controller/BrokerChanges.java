@@ -6,7 +6,6 @@ import io.barnabas.common.message.ControlledShutdownResponseData.RemainingPartit
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ControllerEvent.BrokerFailure;
 import io.barnabas.controller.ControllerEvent.BrokerStartup;
-import io.barnabas.controller.ControllerEvent.ControllerFailover;
 import io.barnabas.controller.ControllerEvent.ReassignmentsCompleted;
 import io.barnabas.controller.ControllerEvent.ReassignmentsProgressed;
 import io.barnabas.controller.ControllerEvent.ResumeTopicDeletions;
@@ -41,36 +40,46 @@ final class BrokerChanges {
         this.reassignment = reassignment;
     }
 
-    /** No requests to brokers here. {@link #onFailover} sends the complete state to all of them. */
-    Decision onUnnoticedReturns(Map<TopicPartition, Set<Integer>> returned) {
-        return new Decision(states.withoutReturned(returned), List.of(), List.of());
-    }
-
+    /** Only the partitions that need a decision are sent at once. The full state follows later. */
     Decision onStartup(ClusterState state) {
         List<Notice> notices = new ArrayList<>();
-        state.liveBrokers().forEach(broker -> notices.add(new Notice.BrokerReachable(broker)));
+        state.image().brokers().values().forEach(broker -> notices.add(new Notice.BrokerReachable(broker)));
+        // Apache's brokers do not follow a leader that they have not heard of.
+        notices.add(new Notice.LiveBrokersChanged());
         // Handle topic deletions first, or those topics would get leaders again.
         List<ControllerEvent> followUps = new ArrayList<>();
         if (!state.topicsToDelete().isEmpty()) {
             followUps.add(new ControllerEvent.TopicDeletion(state.topicsToDelete()));
         }
-        if (!state.returned().isEmpty()) {
-            followUps.add(new ControllerEvent.UnnoticedReturns(state.returned()));
-        }
-        followUps.add(new ControllerFailover());
+        followUps.add(new ControllerEvent.BrokersRestarted());
+        followUps.add(new ControllerEvent.LeadersMissing());
+        followUps.add(new ControllerEvent.FollowersMissing());
+        followUps.add(new ControllerEvent.ReassignmentsResumed());
         return new Decision(List.of(new ControllerRecord.StateLoaded(state)), notices, followUps);
     }
 
-    /**
-     * Does the same as if all live brokers had just started: elects missing leaders and sends the full state to all
-     * brokers.
-     */
-    Decision onFailover() {
-        Set<Integer> brokers = new TreeSet<>(context.liveOrShuttingDownBrokers().keySet());
-        Decision arrival = arrival(brokers, context.partitions());
-        List<ControllerEvent> followUps = new ArrayList<>(arrival.followUps());
-        followUps.add(new ControllerEvent.ReassignmentsResumed());
-        return new Decision(arrival.records(), arrival.notices(), followUps);
+    Decision onBrokersRestarted() {
+        return Decision.ofLeadership(states.withoutRestarted());
+    }
+
+    Decision onLeadersMissing() {
+        Map<Integer, BrokerRegistration> live = context.liveOrShuttingDownBrokers();
+        return repair(context.partitionsWhere(partition -> !live.containsKey(partition.leader())));
+    }
+
+    Decision onFollowersMissing() {
+        Set<Integer> live = context.liveOrShuttingDownBrokers().keySet();
+        return Decision.ofLeadership(
+                states.reassess(context.partitionsWhere(partition -> !live.containsAll(partition.isr()))));
+    }
+
+    Decision onFullStateDue(Set<Integer> brokers) {
+        Set<PartitionAndReplica> created = new HashSet<>();
+        brokers.forEach(broker -> created.addAll(context.fullStates().newReplicas(broker)));
+        return new Decision(
+                List.of(new ControllerRecord.FullStateSent(brokers)),
+                List.of(new Notice.FullState(brokers), new Notice.ReplicasAdded(created)),
+                List.of(new ResumeTopicDeletions()));
     }
 
     Decision onBrokerChange(List<BrokerRegistration> live) {
@@ -127,35 +136,28 @@ final class BrokerChanges {
     }
 
     Decision onBrokerStartup(Set<Integer> brokers) {
-        return arrival(brokers, context.partitionsOnBrokers(brokers));
-    }
-
-    private Decision arrival(Set<Integer> brokers, Collection<TopicPartition> concerned) {
-        List<ControllerRecord> created = states.initialize(concerned);
-        List<ControllerRecord> changed = states.reassess(concerned);
-        List<ControllerRecord> records = new ArrayList<>(created);
-        records.addAll(changed);
-        records.addAll(topicDeletion.onBrokerStartup(brokers));
-        List<Notice> notices = new ArrayList<>(List.of(
-                new Notice.BrokersArrived(brokers),
-                new Notice.LiveBrokersChanged(),
-                new Notice.LeadershipChanged(Decision.partitions(created), true),
-                new Notice.LeadershipChanged(Decision.partitions(changed), false),
-                // The other brokers must learn that these replicas are not offline any more.
-                new Notice.MetadataChanged(new TreeSet<>(concerned))));
-        askForUncleanElection(concerned, notices);
-        List<ControllerEvent> followUps = new ArrayList<>();
+        Set<TopicPartition> concerned = context.partitionsOnBrokers(brokers);
         Set<TopicPartition> moving = movingAmong(concerned);
-        if (!moving.isEmpty()) {
-            followUps.add(new ReassignmentsProgressed(moving));
-        }
-        followUps.add(new ResumeTopicDeletions());
-        return new Decision(records, notices, followUps);
+        return repair(concerned)
+                .and(new Decision(
+                        topicDeletion.onBrokerStartup(brokers),
+                        // The other brokers must learn that these replicas are not offline any more.
+                        List.of(new Notice.LiveBrokersChanged(), new Notice.MetadataChanged(concerned)),
+                        moving.isEmpty() ? List.of() : List.of(new ReassignmentsProgressed(moving))));
     }
 
-    private Set<TopicPartition> movingAmong(Collection<TopicPartition> partitions) {
+    /** Gives these partitions live leaders and in-sync replicas, as far as possible. */
+    private Decision repair(Set<TopicPartition> concerned) {
+        List<ControllerRecord> created = states.initialize(concerned);
+        List<Notice> notices = new ArrayList<>();
+        notices.add(new Notice.LeadershipChanged(Decision.partitions(created), true));
+        askForUncleanElection(concerned, notices);
+        return new Decision(created, notices, List.of()).and(Decision.ofLeadership(states.reassess(concerned)));
+    }
+
+    private Set<TopicPartition> movingAmong(Set<TopicPartition> partitions) {
         Set<TopicPartition> moving = new TreeSet<>(context.partitionsBeingReassigned());
-        moving.retainAll(new HashSet<>(partitions));
+        moving.retainAll(partitions);
         return moving;
     }
 
@@ -168,7 +170,7 @@ final class BrokerChanges {
         List<Notice> notices = new ArrayList<>(List.of(
                 new Notice.LiveBrokersChanged(),
                 new Notice.LeadershipChanged(Decision.partitions(changed), false),
-                new Notice.MetadataChanged(new TreeSet<>(concerned))));
+                new Notice.MetadataChanged(concerned)));
         askForUncleanElection(concerned, notices);
         boolean closing = !context.completingReassignments().isEmpty();
         return new Decision(records, notices, closing ? List.of(new ReassignmentsCompleted()) : List.of());
@@ -206,11 +208,11 @@ final class BrokerChanges {
         return new Decision(
                 List.of(new ControllerRecord.ReplicasOffline(broker, after)),
                 List.of(),
-                List.of(new ControllerEvent.ReplicasChangedSides(broker, lost, found)));
+                List.of(new ControllerEvent.ReplicaAvailabilityChanged(broker, lost, found)));
     }
 
     /** Replicas went offline or online with their log directory while the broker stays alive. */
-    Decision onReplicasChangedSides(ControllerEvent.ReplicasChangedSides event) {
+    Decision onReplicaAvailabilityChanged(ControllerEvent.ReplicaAvailabilityChanged event) {
         Set<TopicPartition> concerned = new TreeSet<>(event.lost());
         concerned.addAll(event.found());
         List<ControllerRecord> changed = states.reassess(concerned);

@@ -1,12 +1,13 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
-import io.barnabas.metadata.TopicAssignment;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -41,26 +42,27 @@ public record ClusterCounts(
         int partitions = 0;
         int offline = 0;
         int notPreferred = 0;
-        for (TopicAssignment topic : context.topics().values()) {
-            partitions += topic.partitions().size();
-            if (context.isQueuedForDeletion(topic.topic())) {
+        MetadataImage image = context.image();
+        for (String name : image.topicNames()) {
+            List<PartitionImage> states =
+                    Objects.requireNonNull(image.topic(name)).partitions();
+            partitions += states.size();
+            if (context.isQueuedForDeletion(name)) {
                 continue;
             }
-            for (Map.Entry<Integer, ReplicaAssignment> entry :
-                    topic.partitions().entrySet()) {
-                TopicPartition partition = new TopicPartition(topic.topic(), entry.getKey());
-                PartitionRegistration registration =
-                        context.registration(partition).orElse(null);
-                if (registration != null) {
-                    LeaderAndIsr state = registration.leaderAndIsr();
-                    offline += context.isReplicaPresent(state.leader(), partition) ? 0 : 1;
-                    notPreferred += isPreferred(entry.getValue(), state) ? 0 : 1;
+            for (PartitionImage state : states) {
+                if (state.registration() != null) {
+                    offline +=
+                            context.isReplicaPresent(state.leader(), new TopicPartition(name, state.partitionIndex()))
+                                    ? 0
+                                    : 1;
+                    notPreferred += isPreferred(state) ? 0 : 1;
                 }
             }
         }
         return new ClusterCounts(
                 context.liveOrShuttingDownBrokers().size(),
-                context.topics().size(),
+                image.topicCount(),
                 partitions,
                 offline,
                 notPreferred,
@@ -69,7 +71,8 @@ public record ClusterCounts(
     }
 
     /** A replica that a reassignment adds need not lead before it is in sync. */
-    private static boolean isPreferred(ReplicaAssignment assignment, LeaderAndIsr state) {
+    private static boolean isPreferred(PartitionImage state) {
+        ReplicaAssignment assignment = state.assignment();
         int preferred = assignment.replicas().isEmpty()
                 ? state.leader()
                 : assignment.replicas().get(0);

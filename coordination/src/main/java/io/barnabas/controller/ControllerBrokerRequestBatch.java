@@ -2,8 +2,8 @@ package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +14,8 @@ import java.util.TreeSet;
  * Combines the notices of one decision into at most one LeaderAndIsr, one UpdateMetadata and one StopReplica request
  * per broker, sent in this order.
  *
- * <p>A broker that has just started gets its UpdateMetadata first. It already has clients, and for them a topic without
- * a leader is better than a missing topic.
+ * <p>The full state begins with UpdateMetadata. A broker that has just started already has clients, and for them a topic
+ * without a leader is better than a missing topic. What {@link FullStates} holds back is left out: the full state has it.
  */
 public final class ControllerBrokerRequestBatch {
     private final ControllerContext context;
@@ -23,7 +23,7 @@ public final class ControllerBrokerRequestBatch {
     private final List<ControllerEffect> membership = new ArrayList<>();
     private final Map<Integer, Map<TopicPartition, Boolean>> leaderAndIsr = new TreeMap<>();
     private final Set<TopicPartition> metadata = new TreeSet<>();
-    private final Set<Integer> arrived = new TreeSet<>();
+    private final Set<Integer> fullState = new TreeSet<>();
     private final Map<Integer, Map<TopicPartition, Boolean>> stops = new TreeMap<>();
     private final Set<String> uncleanCandidates = new TreeSet<>();
     private boolean tellLiveBrokers;
@@ -48,12 +48,13 @@ public final class ControllerBrokerRequestBatch {
 
     void addNewReplicas(Set<PartitionAndReplica> replicas) {
         replicas.stream()
-                .filter(r -> isTellable(r.partition()) && context.isLiveOrShuttingDown(r.replica()))
+                .filter(r -> hasStateToSend(r.partition()) && context.isLiveOrShuttingDown(r.replica()))
+                .filter(r -> context.replicas(r.partition()).contains(r.replica()))
                 .forEach(r -> leaderAndIsr(r.replica()).put(r.partition(), true));
     }
 
-    void addArrived(Set<Integer> brokers) {
-        arrived.addAll(brokers);
+    void addFullState(Set<Integer> brokers) {
+        fullState.addAll(brokers);
         addAllReplicasOf(brokers);
     }
 
@@ -78,17 +79,17 @@ public final class ControllerBrokerRequestBatch {
         }
     }
 
-    void addAllReplicasOf(Collection<Integer> brokers) {
-        for (int broker : brokers) {
-            for (TopicPartition partition : context.partitionsOnBroker(broker)) {
-                if (isTellable(partition)) {
+    void addAllReplicasOf(Set<Integer> brokers) {
+        for (TopicPartition partition : context.partitionsOnBrokers(brokers)) {
+            for (int broker : context.replicas(partition)) {
+                if (brokers.contains(broker) && hasStateToSend(partition)) {
                     leaderAndIsr(broker).merge(partition, isStillToCome(partition, broker), Boolean::logicalOr);
                 }
             }
         }
     }
 
-    private boolean isTellable(TopicPartition partition) {
+    private boolean hasStateToSend(TopicPartition partition) {
         return context.registration(partition).isPresent() && !context.isQueuedForDeletion(partition.topic());
     }
 
@@ -119,29 +120,35 @@ public final class ControllerBrokerRequestBatch {
         return stopping;
     }
 
+    private boolean isHeldBack(TopicPartition partition, int broker) {
+        return context.fullStates().holdsBackLeadership(partition, broker)
+                && context.registration(partition).orElseThrow().leaderAndIsr().leader() == broker;
+    }
+
     /** The effects, in the order they must be carried out. */
     List<ControllerEffect> effects() {
         List<ControllerEffect> effects = new ArrayList<>(membership);
-        Collection<BrokerRegistration> live =
-                context.liveOrShuttingDownBrokers().values();
-        ControllerRequests.Metadata all = arrived.isEmpty() ? null : requests.metadata(context.partitions());
-        boolean anybodyElse = live.stream().anyMatch(broker -> !arrived.contains(broker.id()));
-        ControllerRequests.Metadata some = anybodyElse ? requests.metadata(metadata) : null;
         // This comes first. A replica that still fetches when its leader has the next epoch would log an error.
         stopsOnly().forEach(broker -> effects.addAll(requests.stopReplica(broker, stops.remove(broker.id()))));
-        for (BrokerRegistration broker : live) {
-            if (arrived.contains(broker.id())) {
-                effects.add(requests.fullUpdateMetadata(broker, all));
+        EncodedUpdateMetadata all = fullState.isEmpty() ? null : requests.fullMetadata();
+        EncodedUpdateMetadata some = metadata.isEmpty() && !tellLiveBrokers ? null : requests.metadata(metadata);
+        for (BrokerRegistration broker : context.liveOrShuttingDownBrokers().values()) {
+            if (all != null && fullState.contains(broker.id())) {
+                effects.add(requests.updateMetadata(broker, all));
             }
-            Map<TopicPartition, Boolean> leaderships = leaderAndIsr.get(broker.id());
-            if (leaderships != null && !leaderships.isEmpty()) {
-                effects.add(requests.leaderAndIsr(broker, leaderships));
+            if (!context.fullStates().holdsBackAll(broker.id())) {
+                Map<TopicPartition, Boolean> roles = leaderAndIsr(broker.id());
+                roles.keySet().removeIf(partition -> isHeldBack(partition, broker.id()));
+                if (!roles.isEmpty()) {
+                    effects.add(requests.leaderAndIsr(broker, roles));
+                }
+                if (some != null) {
+                    effects.add(requests.updateMetadata(broker, some));
+                }
             }
-            if (!arrived.contains(broker.id()) && (!metadata.isEmpty() || tellLiveBrokers)) {
-                effects.add(requests.updateMetadata(broker, some));
-            }
-            if (stops.containsKey(broker.id())) {
-                effects.addAll(requests.stopReplica(broker, stops.get(broker.id())));
+            Map<TopicPartition, Boolean> stopped = stops.get(broker.id());
+            if (stopped != null) {
+                effects.addAll(requests.stopReplica(broker, stopped));
             }
         }
         if (!uncleanCandidates.isEmpty()) {

@@ -3,9 +3,13 @@ package io.barnabas.controller;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.metadata.TopicImage;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,18 +19,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** The controller's knowledge of the cluster. Only {@link ControllerRecord#replay} changes it. */
+/**
+ * The controller's knowledge of the cluster: a {@link MetadataImage}, and what matters only during its term. Only {@link
+ * ControllerRecord#replay} changes it.
+ */
 public final class ControllerContext {
-    private final Map<Integer, BrokerRegistration> liveBrokers = new TreeMap<>();
+    private MetadataImage image = MetadataImage.EMPTY;
+    /** The changes since the image was last read. The records of a decision share one delta. */
+    private @Nullable MetadataDelta pending;
+
+    private final FullStates fullStates = new FullStates();
     private final Set<Integer> shuttingDown = new TreeSet<>();
     /** Those of the live brokers that are not shutting down. */
     private final Set<Integer> staying = new TreeSet<>();
     /** Replicas in failed log directories, by broker. A restarted broker begins without any. */
     private final Map<Integer, Set<TopicPartition>> offlineDirs = new TreeMap<>();
 
-    private final Assignments assignments = new Assignments();
-    private final Map<TopicPartition, PartitionRegistration> partitions = new HashMap<>();
+    private final Set<TopicPartition> reassigning = new TreeSet<>();
     private final Set<String> topicsToDelete = new TreeSet<>();
     private final Map<PartitionAndReplica, ReplicaState> deletions = new HashMap<>();
     /**
@@ -42,12 +54,35 @@ public final class ControllerContext {
 
     // Changes, called by ControllerRecord.replay alone.
 
+    private MetadataDelta delta() {
+        if (pending == null) {
+            pending = new MetadataDelta(image);
+        }
+        return pending;
+    }
+
+    void create(TopicPartition partition, PartitionRegistration registration) {
+        put(partition, registration);
+        registration.leaderAndIsr().isr().forEach(replica -> fullStates.onPartitionCreated(partition, replica));
+    }
+
     void put(TopicPartition partition, PartitionRegistration registration) {
-        partitions.put(partition, registration);
+        delta().setRegistration(partition, registration, PartitionImage.NO_ZXID);
+        fullStates.onLeader(partition, registration.leaderAndIsr().leader());
     }
 
     void put(TopicAssignment topic) {
-        assignments.put(topic);
+        delta().setTopicId(topic.topic(), topic.topicId().orElse(Uuid.ZERO_UUID));
+        topic.partitions().forEach((index, assignment) -> assign(new TopicPartition(topic.topic(), index), assignment));
+    }
+
+    private void assign(TopicPartition partition, ReplicaAssignment assignment) {
+        delta().setAssignment(partition.topic(), partition.partition(), assignment);
+        if (assignment.isBeingReassigned()) {
+            reassigning.add(partition);
+        } else {
+            reassigning.remove(partition);
+        }
     }
 
     void shutDown(int brokerId) {
@@ -76,13 +111,16 @@ public final class ControllerContext {
     }
 
     void changeAssignment(String topic, Map<Integer, ReplicaAssignment> changed) {
-        assignments.change(topic, changed);
-        changed.keySet().forEach(p -> completing.remove(new TopicPartition(topic, p)));
+        changed.forEach((index, assignment) -> {
+            TopicPartition partition = new TopicPartition(topic, index);
+            assign(partition, assignment);
+            completing.remove(partition);
+        });
     }
 
     void completeReassignment(TopicPartition partition, List<Integer> target, Set<Integer> removing) {
         completing.put(partition, new TreeSet<>(removing));
-        assignments.change(partition.topic(), Map.of(partition.partition(), ReplicaAssignment.of(target)));
+        assign(partition, ReplicaAssignment.of(target));
     }
 
     void onRemovedReplicaGone(TopicPartition partition, int brokerId) {
@@ -101,51 +139,67 @@ public final class ControllerContext {
         legacyReassignments.keySet().removeAll(dropped);
     }
 
+    /** Begins with this state. The context must be new. */
     void load(ClusterState state) {
         controllerEpoch = state.controllerEpoch();
         complete = state.complete();
-        liveBrokers.clear();
-        shuttingDown.clear();
-        offlineDirs.clear();
-        assignments.clear();
-        partitions.clear();
-        topicsToDelete.clear();
-        deletions.clear();
-        completing.clear();
-        legacyReassignments.clear();
-        observe(state.liveBrokers());
-        state.topics().forEach(assignments::put);
-        partitions.putAll(state.partitions());
+        image = state.image();
+        staying.addAll(image.brokers().keySet());
+        staying.forEach(fullStates::onRegistered);
+        state.runningBrokers().forEach(fullStates::onFoundRunning);
+        reassigning.addAll(partitionsWhere(partition -> partition.assignment().isBeingReassigned()));
     }
 
     void observe(Collection<BrokerRegistration> live) {
-        Map<Integer, Long> epochs = new HashMap<>();
-        live.forEach(b -> epochs.put(b.id(), b.epoch()));
-        // A restarted broker is no longer shutting down, and its log directories may work again.
-        shuttingDown.removeIf(id -> isAnotherLife(id, epochs.get(id)));
-        offlineDirs.keySet().removeIf(id -> isAnotherLife(id, epochs.get(id)));
-        liveBrokers.clear();
-        live.forEach(broker -> liveBrokers.put(broker.id(), broker));
+        Map<Integer, BrokerRegistration> before = image().brokers();
+        delta().setBrokers(live);
+        Map<Integer, BrokerRegistration> after = image().brokers();
+        for (BrokerRegistration broker : before.values()) {
+            if (hasNewEpoch(broker, after)) {
+                // A restarted broker is no longer shutting down, and its log directories may work again.
+                shuttingDown.remove(broker.id());
+                offlineDirs.remove(broker.id());
+                fullStates.remove(broker.id());
+            }
+        }
+        live.stream()
+                .filter(broker -> hasNewEpoch(broker, before))
+                .forEach(broker -> fullStates.onRegistered(broker.id()));
         staying.clear();
-        staying.addAll(liveBrokers.keySet());
+        staying.addAll(after.keySet());
         staying.removeAll(shuttingDown);
     }
 
-    private boolean isAnotherLife(int broker, Long epoch) {
-        BrokerRegistration known = liveBrokers.get(broker);
-        return known == null || epoch == null || known.epoch() != epoch;
+    private static boolean hasNewEpoch(BrokerRegistration broker, Map<Integer, BrokerRegistration> others) {
+        BrokerRegistration other = others.get(broker.id());
+        return other == null || other.epoch() != broker.epoch();
     }
 
     void forget(String topic) {
-        for (TopicPartition partition : assignments.partitionsOf(topic)) {
-            partitions.remove(partition);
+        TopicImage known = image().topic(topic);
+        for (PartitionImage state : known == null ? List.<PartitionImage>of() : known.partitions()) {
+            TopicPartition partition = new TopicPartition(topic, state.partitionIndex());
+            reassigning.remove(partition);
             completing.remove(partition);
             legacyReassignments.remove(partition);
             offlineDirs.values().forEach(offline -> offline.remove(partition));
+            state.replicas().forEach(replica -> deletions.remove(new PartitionAndReplica(partition, replica)));
         }
-        assignments.remove(topic);
+        delta().removeTopic(topic);
         topicsToDelete.remove(topic);
-        deletions.keySet().removeIf(r -> r.partition().topic().equals(topic));
+    }
+
+    /** The live brokers, and the topics. It differs from the store only in the reassignments that are completing. */
+    public MetadataImage image() {
+        if (pending != null) {
+            image = pending.apply();
+            pending = null;
+        }
+        return image;
+    }
+
+    public FullStates fullStates() {
+        return fullStates;
     }
 
     public int controllerEpoch() {
@@ -159,7 +213,7 @@ public final class ControllerContext {
 
     /** Live brokers by id, those that are shutting down included. */
     public Map<Integer, BrokerRegistration> liveOrShuttingDownBrokers() {
-        return Collections.unmodifiableMap(liveBrokers);
+        return image().brokers();
     }
 
     /** Brokers that may be given leadership, in order. */
@@ -172,7 +226,7 @@ public final class ControllerContext {
     }
 
     public boolean isLiveOrShuttingDown(int broker) {
-        return liveBrokers.containsKey(broker);
+        return image().brokers().containsKey(broker);
     }
 
     /** Whether the replica's broker is alive and not shutting down, and its log directory has not failed. */
@@ -182,7 +236,7 @@ public final class ControllerContext {
 
     /** As {@link #isReplicaOnline}, but the broker may be shutting down. */
     public boolean isReplicaPresent(int replica, TopicPartition partition) {
-        return liveBrokers.containsKey(replica) && !isOnOfflineDir(replica, partition);
+        return isLiveOrShuttingDown(replica) && !isOnOfflineDir(replica, partition);
     }
 
     private boolean isOnOfflineDir(int replica, TopicPartition partition) {
@@ -195,21 +249,17 @@ public final class ControllerContext {
         return Collections.unmodifiableSet(offlineDirs.getOrDefault(broker, Set.of()));
     }
 
-    public Map<String, TopicAssignment> topics() {
-        return assignments.topics();
-    }
-
-    public Optional<Uuid> topicId(String topic) {
-        return Optional.ofNullable(topics().get(topic)).flatMap(TopicAssignment::topicId);
+    public boolean hasTopic(String topic) {
+        return image().topic(topic) != null;
     }
 
     /** The name of the topic with that id. */
     public Optional<String> topicName(Uuid topicId) {
-        return assignments.topicName(topicId);
+        return Optional.ofNullable(image().topicName(topicId));
     }
 
     public Optional<ReplicaAssignment> assignment(TopicPartition partition) {
-        return assignments.of(partition);
+        return Optional.ofNullable(image().partition(partition)).map(PartitionImage::assignment);
     }
 
     public List<Integer> replicas(TopicPartition partition) {
@@ -217,11 +267,11 @@ public final class ControllerContext {
     }
 
     public Optional<PartitionRegistration> registration(TopicPartition partition) {
-        return Optional.ofNullable(partitions.get(partition));
+        return Optional.ofNullable(image().partition(partition)).map(PartitionImage::registration);
     }
 
     public PartitionState state(TopicPartition partition) {
-        PartitionRegistration registration = partitions.get(partition);
+        PartitionRegistration registration = registration(partition).orElse(null);
         if (registration == null) {
             return PartitionState.NEW;
         }
@@ -232,31 +282,49 @@ public final class ControllerContext {
 
     /** All assigned partitions, in order. */
     public List<TopicPartition> partitions() {
-        return assignments.all();
+        return image().topicNames().stream()
+                .sorted()
+                .flatMap(topic -> partitionsOf(topic).stream())
+                .toList();
     }
 
     public List<TopicPartition> partitionsOf(String topic) {
-        return assignments.partitionsOf(topic);
+        TopicImage known = image().topic(topic);
+        return known == null
+                ? List.of()
+                : known.partitions().stream()
+                        .map(state -> new TopicPartition(topic, state.partitionIndex()))
+                        .toList();
+    }
+
+    /** The partitions that pass a test, in order. A scan of 200,000 takes milliseconds, so there is no index by broker. */
+    Set<TopicPartition> partitionsWhere(Predicate<PartitionImage> test) {
+        Set<TopicPartition> found = new TreeSet<>();
+        image().forEachTopic(topic -> {
+            for (PartitionImage partition : topic.partitions()) {
+                if (test.test(partition)) {
+                    found.add(new TopicPartition(topic.name(), partition.partitionIndex()));
+                }
+            }
+        });
+        return found;
     }
 
     /** Partitions with a replica on that broker, in order. */
     public Set<TopicPartition> partitionsOnBroker(int broker) {
-        return assignments.onBroker(broker);
+        return partitionsOnBrokers(Set.of(broker));
     }
 
     /** Partitions with a replica on one of those brokers, in order. */
-    public Set<TopicPartition> partitionsOnBrokers(Collection<Integer> brokers) {
-        if (brokers.size() == 1) {
-            return partitionsOnBroker(brokers.iterator().next());
-        }
-        Set<TopicPartition> all = new TreeSet<>();
-        brokers.forEach(broker -> all.addAll(partitionsOnBroker(broker)));
-        return all;
+    public Set<TopicPartition> partitionsOnBrokers(Set<Integer> brokers) {
+        return brokers.isEmpty()
+                ? Set.of()
+                : partitionsWhere(partition -> !Collections.disjoint(brokers, partition.replicas()));
     }
 
     /** Partitions whose replicas are being changed, in order. */
     public Set<TopicPartition> partitionsBeingReassigned() {
-        return assignments.beingReassigned();
+        return Collections.unmodifiableSet(reassigning);
     }
 
     /** Reassignments whose removed replicas are being deleted, with the brokers that have not confirmed it. */

@@ -16,7 +16,7 @@ public sealed interface ControllerEvent {
     /** Decides what follows. It reads the controller's state and does not change it. */
     Decision decide(KafkaController controller);
 
-    /** This broker was elected and has read the state of the cluster, or has read it again after a failed write. */
+    /** This broker was elected and has read the state of the cluster, or has read it again after an error. */
     record Startup(ClusterState state) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
@@ -58,11 +58,11 @@ public sealed interface ControllerEvent {
     }
 
     /** Follow-up: replicas of a broker are on failed directories now, or not any more. */
-    record ReplicasChangedSides(int brokerId, Set<TopicPartition> lost, Set<TopicPartition> found)
+    record ReplicaAvailabilityChanged(int brokerId, Set<TopicPartition> lost, Set<TopicPartition> found)
             implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.brokerChanges.onReplicasChangedSides(this);
+            return controller.brokerChanges.onReplicaAvailabilityChanged(this);
         }
     }
 
@@ -82,19 +82,43 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Follow-up: these in-sync replicas have restarted since their sets were written, while no controller was active. */
-    record UnnoticedReturns(Map<TopicPartition, Set<Integer>> returned) implements ControllerEvent {
+    /** Follow-up: a new controller looks for in-sync replicas that have restarted while no controller was active. */
+    record BrokersRestarted() implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.brokerChanges.onUnnoticedReturns(returned);
+            return controller.brokerChanges.onBrokersRestarted();
         }
     }
 
-    /** Follow-up: a new controller repairs partitions without a leader and sends its state to all brokers. */
-    record ControllerFailover() implements ControllerEvent {
+    /** Follow-up: a new controller elects leaders for the partitions that have none. */
+    record LeadersMissing() implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.brokerChanges.onFailover();
+            return controller.brokerChanges.onLeadersMissing();
+        }
+    }
+
+    /** Follow-up: a new controller removes failed brokers from the other in-sync sets. */
+    record FollowersMissing() implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onFollowersMissing();
+        }
+    }
+
+    /** It is the turn of these brokers to get the full state. See {@link FullStates}. */
+    record FullStateDue(Set<Integer> brokers) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onFullStateDue(brokers);
+        }
+    }
+
+    /** A write has failed, and the store has these states. Some of them may be from that write. */
+    record PartitionsReread(Map<TopicPartition, PartitionRegistration> states) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.elections.onPartitionsReread(states);
         }
     }
 

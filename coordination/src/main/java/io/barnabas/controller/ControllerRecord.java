@@ -52,7 +52,7 @@ public sealed interface ControllerRecord {
 
         @Override
         public void replay(ControllerContext context) {
-            context.put(partition, registration.withPartitionEpoch(LeaderAndIsr.INITIAL_PARTITION_EPOCH));
+            context.create(partition, registration.withPartitionEpoch(LeaderAndIsr.INITIAL_PARTITION_EPOCH));
         }
     }
 
@@ -72,7 +72,7 @@ public sealed interface ControllerRecord {
     }
 
     /** All replicas of a topic are deleted. The topic, its configuration and its deletion mark are removed. */
-    record TopicRemoved(String topic, Set<Integer> partitions) implements Persisted {
+    record TopicRemoved(String topic) implements Persisted {
         @Override
         public void accept(Visitor visitor) {
             visitor.on(this);
@@ -176,7 +176,15 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** A leader of the time before AlterPartition has written its partition's state itself. */
+    /** These brokers are sent the full state now. */
+    record FullStateSent(Set<Integer> brokers) implements Observed {
+        @Override
+        public void replay(ControllerContext context) {
+            brokers.forEach(context.fullStates()::remove);
+        }
+    }
+
+    /** A state that was found in the store. Leaders of the time before AlterPartition write their states themselves. */
     record PartitionObserved(TopicPartition partition, PartitionRegistration registration) implements Observed {
         @Override
         public void replay(ControllerContext context) {
@@ -192,6 +200,7 @@ public sealed interface ControllerRecord {
         }
     }
 
+    /** A topic, or further partitions of it. */
     record TopicObserved(TopicAssignment topic) implements Observed {
         @Override
         public void replay(ControllerContext context) {

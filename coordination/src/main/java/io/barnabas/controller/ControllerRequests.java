@@ -1,7 +1,6 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrLiveLeader;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
@@ -10,32 +9,26 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaPartitionState;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaTopicState;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaTopicV1;
-import io.barnabas.common.message.UpdateMetadataRequestData;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataEndpoint;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
-import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.metadata.BrokerRegistration;
-import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.UpdateMetadata;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Builds the controller's requests from its state. */
 final class ControllerRequests {
     /** The leader epoch in StopReplica and LeaderAndIsr for a topic that is being deleted. It overrides any other (KIP-570). */
     private static final int EPOCH_DURING_DELETE = -2;
-    /** The request types of KIP-866: partial as in older versions, or full. Sent from version 8 on. */
-    private static final byte TYPE_UNKNOWN = 0;
-
-    private static final byte TYPE_FULL = 2;
     /** The first version of StopReplica that can delete some of its partitions and keep others. */
     private static final int STOP_REPLICA_PER_PARTITION = 3;
 
@@ -51,9 +44,6 @@ final class ControllerRequests {
         this.interBrokerListener = interBrokerListener;
         this.protocol = protocol;
     }
-
-    /** The part of UpdateMetadata that is the same for every broker. */
-    record Metadata(List<UpdateMetadataTopicState> topics, List<UpdateMetadataBroker> liveBrokers) {}
 
     ControllerEffect leaderAndIsr(BrokerRegistration broker, Map<TopicPartition, Boolean> partitions) {
         Map<String, LeaderAndIsrTopicState> topics = new LinkedHashMap<>();
@@ -77,7 +67,7 @@ final class ControllerRequests {
     private LeaderAndIsrTopicState leaderAndIsrTopic(String topic) {
         return new LeaderAndIsrTopicState()
                 .setTopicName(topic)
-                .setTopicId(context.topicId(topic).orElse(Uuid.ZERO_UUID))
+                .setTopicId(context.image().topicId(topic))
                 .setPartitionStates(new ArrayList<>());
     }
 
@@ -114,93 +104,71 @@ final class ControllerRequests {
         return live;
     }
 
-    Metadata metadata(Collection<TopicPartition> partitions) {
-        Map<String, UpdateMetadataTopicState> topics = new LinkedHashMap<>();
+    /** The live brokers, and those of these partitions that still exist and have a state. */
+    EncodedUpdateMetadata metadata(Set<TopicPartition> partitions) {
+        Map<String, List<PartitionImage>> topics = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
-            // A partition of a deleted topic has no state to send any more.
-            if (context.topics().containsKey(partition.topic()) && isTold(partition)) {
-                topics.computeIfAbsent(partition.topic(), this::metadataTopic)
-                        .partitionStates()
-                        .add(metadataPartition(partition));
+            PartitionImage state = context.image().partition(partition);
+            if (state != null && isSent(partition.topic(), state)) {
+                topics.computeIfAbsent(partition.topic(), name -> new ArrayList<>())
+                        .add(state);
             }
         }
-        return new Metadata(new ArrayList<>(topics.values()), liveBrokers());
-    }
-
-    private boolean isTold(TopicPartition partition) {
-        return context.registration(partition).isPresent() || context.isQueuedForDeletion(partition.topic());
-    }
-
-    private UpdateMetadataTopicState metadataTopic(String topic) {
-        return new UpdateMetadataTopicState()
-                .setTopicName(topic)
-                .setTopicId(context.topicId(topic).orElse(Uuid.ZERO_UUID))
-                .setPartitionStates(new ArrayList<>());
-    }
-
-    private UpdateMetadataPartitionState metadataPartition(TopicPartition partition) {
-        PartitionRegistration registration = context.registration(partition)
-                .orElse(new PartitionRegistration(
-                        new LeaderAndIsr(LeaderAndIsr.NO_LEADER, List.of()), context.controllerEpoch()));
-        LeaderAndIsr leaderAndIsr = registration.leaderAndIsr();
-        boolean deleting = context.isQueuedForDeletion(partition.topic());
-        List<Integer> replicas = context.replicas(partition);
-        return new UpdateMetadataPartitionState()
-                .setPartitionIndex(partition.partition())
-                .setControllerEpoch(registration.controllerEpoch())
-                // This leader id tells brokers that the partition is being deleted.
-                .setLeader(deleting ? LeaderAndIsr.LEADER_DURING_DELETE : leaderAndIsr.leader())
-                .setLeaderEpoch(deleting ? LeaderAndIsr.INITIAL_LEADER_EPOCH : leaderAndIsr.leaderEpoch())
-                .setIsr(leaderAndIsr.isr())
-                .setZkVersion(deleting ? LeaderAndIsr.INITIAL_PARTITION_EPOCH : leaderAndIsr.partitionEpoch())
-                .setReplicas(replicas)
-                .setOfflineReplicas(replicas.stream()
-                        .filter(r -> !context.isReplicaOnline(r, partition))
-                        .toList());
-    }
-
-    private List<UpdateMetadataBroker> liveBrokers() {
-        List<UpdateMetadataBroker> brokers = new ArrayList<>();
-        for (BrokerRegistration broker : context.liveOrShuttingDownBrokers().values()) {
-            List<UpdateMetadataEndpoint> endpoints = new ArrayList<>();
-            for (EndPoint endPoint : broker.endPoints()) {
-                endpoints.add(new UpdateMetadataEndpoint()
-                        .setHost(endPoint.host())
-                        .setPort(endPoint.port())
-                        .setListener(endPoint.listenerName())
-                        .setSecurityProtocol(endPoint.securityProtocol().id()));
-            }
-            brokers.add(new UpdateMetadataBroker()
-                    .setId(broker.id())
-                    .setEndpoints(endpoints)
-                    .setRack(broker.rack().orElse(null)));
-        }
-        return brokers;
+        return encode(topics, false);
     }
 
     /**
-     * The full metadata for a broker that has started. Topics that are missing in it no longer exist. Apache's brokers
-     * ignore this flag from a controller in ZooKeeper mode. They start without metadata anyway, unless they only lost
-     * their session.
+     * All metadata. Topics that are missing in it no longer exist. Apache's brokers ignore this flag from a controller in
+     * ZooKeeper mode. They start without metadata anyway, unless they only lost their session.
      */
-    ControllerEffect fullUpdateMetadata(BrokerRegistration broker, Metadata metadata) {
-        return updateMetadata(
-                broker, metadata, protocol.isRequestTypeSupported() && context.isComplete() ? TYPE_FULL : TYPE_UNKNOWN);
+    EncodedUpdateMetadata fullMetadata() {
+        Map<String, List<PartitionImage>> topics = new TreeMap<>();
+        context.image().forEachTopic(topic -> {
+            List<PartitionImage> sent = topic.partitions().stream()
+                    .filter(state -> isSent(topic.name(), state))
+                    .toList();
+            if (!sent.isEmpty()) {
+                topics.put(topic.name(), sent);
+            }
+        });
+        return encode(topics, protocol.isRequestTypeSupported() && context.isComplete());
     }
 
-    ControllerEffect updateMetadata(BrokerRegistration broker, Metadata metadata) {
-        return updateMetadata(broker, metadata, TYPE_UNKNOWN);
+    private boolean isSent(String topic, PartitionImage partition) {
+        return partition.registration() != null || context.isQueuedForDeletion(topic);
     }
 
-    private ControllerEffect updateMetadata(BrokerRegistration broker, Metadata metadata, byte type) {
-        UpdateMetadataRequestData request = new UpdateMetadataRequestData()
-                .setControllerId(controllerId)
-                .setControllerEpoch(context.controllerEpoch())
-                .setBrokerEpoch(broker.epoch())
-                .setType(type)
-                .setTopicStates(metadata.topics())
-                .setLiveBrokers(metadata.liveBrokers());
-        return new ControllerEffect.SendRequest(broker.id(), request, protocol.updateMetadataVersion());
+    private EncodedUpdateMetadata encode(Map<String, List<PartitionImage>> topics, boolean full) {
+        return UpdateMetadata.encode(
+                context.image(),
+                context.controllerEpoch(),
+                protocol.updateMetadataVersion(),
+                full,
+                topics,
+                this::forBrokers);
+    }
+
+    /** Adds what the store does not have: offline replicas, and the deletion. */
+    private PartitionImage forBrokers(String topic, PartitionImage state) {
+        TopicPartition partition = new TopicPartition(topic, state.partitionIndex());
+        List<Integer> offline = new ArrayList<>(0);
+        for (int replica : state.replicas()) {
+            if (!context.isReplicaOnline(replica, partition)) {
+                offline.add(replica);
+            }
+        }
+        PartitionRegistration registration = state.registration();
+        if (context.isQueuedForDeletion(topic)) {
+            registration = new PartitionRegistration(
+                    new LeaderAndIsr(LeaderAndIsr.LEADER_DURING_DELETE, state.isr()),
+                    registration == null ? context.controllerEpoch() : registration.controllerEpoch());
+        }
+        return new PartitionImage(state.partitionIndex(), state.assignment(), registration, offline, state.zxid());
+    }
+
+    ControllerEffect updateMetadata(BrokerRegistration broker, EncodedUpdateMetadata metadata) {
+        return new ControllerEffect.SendRequest(
+                broker.id(), metadata.withBrokerEpoch(broker.epoch()), protocol.updateMetadataVersion());
     }
 
     /** One request, or in the old versions one for what is deleted and one for what only stops. */

@@ -22,6 +22,13 @@ public record Decision(List<ControllerRecord> records, List<Notice> notices, Lis
         followUps = List.copyOf(followUps);
     }
 
+    /** Changes of leaders or in-sync sets, which the brokers are told. */
+    static Decision ofLeadership(List<ControllerRecord> changed) {
+        return changed.isEmpty()
+                ? NONE
+                : new Decision(changed, List.of(new Notice.LeadershipChanged(partitions(changed), false)), List.of());
+    }
+
     /** Combines this decision with another one that follows it. */
     Decision and(Decision other) {
         if (other == NONE || this == NONE) {

@@ -16,8 +16,8 @@ import java.util.Set;
  *
  * <ol>
  * <li>{@link #decide}: computes the decision without changing the state
- *   <li>the caller persists {@link Decision#toPersist}, fenced by the controller epoch; if that fails, it drops the
- *       decision and starts over from what the store holds (or resigns)
+ *   <li>the caller persists {@link Decision#toPersist}, fenced by the controller epoch; if that fails, it reads
+ *       what has arrived, and writes the rest, decides again or resigns
  *   <li>{@link #replay} applies the records to the state. Nothing else changes it.
  *   <li>{@link #effects}: requests to brokers, as data
  *   <li>the decision's follow-ups, before any other event

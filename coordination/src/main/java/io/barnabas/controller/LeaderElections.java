@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ControllerEvent.ReplicaLeaderElection;
+import io.barnabas.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +28,8 @@ final class LeaderElections {
 
     Decision onElection(ReplicaLeaderElection election) {
         Collection<TopicPartition> asked = asked(election);
-        return decision(election.unclean() ? states.electUnclean(withoutLeader(asked)) : states.electPreferred(asked));
+        return Decision.ofLeadership(
+                election.unclean() ? states.electUnclean(withoutLeader(asked)) : states.electPreferred(asked));
     }
 
     private Collection<TopicPartition> asked(ReplicaLeaderElection election) {
@@ -38,13 +40,6 @@ final class LeaderElections {
         return partitions.stream()
                 .filter(p -> context.state(p) == PartitionState.OFFLINE)
                 .toList();
-    }
-
-    private static Decision decision(List<ControllerRecord> changed) {
-        return changed.isEmpty()
-                ? Decision.NONE
-                : new Decision(
-                        changed, List.of(new Notice.LeadershipChanged(Decision.partitions(changed), false)), List.of());
     }
 
     /** Returns for each partition why the election cannot succeed, or null if it can. Call before the election. */
@@ -118,19 +113,37 @@ final class LeaderElections {
                 candidates.addAll(partitions);
             }
         });
-        return decision(states.electPreferred(candidates));
+        return Decision.ofLeadership(states.electPreferred(candidates));
     }
 
     /** Elects leaders at once for the leaderless partitions of these topics, which allow unclean elections. */
     Decision onUncleanElectionEnabled(Set<String> topics) {
         List<TopicPartition> partitions = new ArrayList<>();
         new TreeSet<>(topics).forEach(topic -> partitions.addAll(context.partitionsOf(topic)));
-        return decision(states.electUnclean(withoutLeader(partitions)));
+        return Decision.ofLeadership(states.electUnclean(withoutLeader(partitions)));
     }
 
     /** The topics with partitions that only an unclean election could give a leader. Checks the given topic, or all. */
     Set<String> uncleanCandidates(Optional<String> topic) {
         return states.uncleanCandidates(topic.map(context::partitionsOf).orElseGet(context::partitions));
+    }
+
+    /** Takes over the states that differ from the known ones, and sends them as if they had just been decided. */
+    Decision onPartitionsReread(Map<TopicPartition, PartitionRegistration> found) {
+        List<ControllerRecord> records = new ArrayList<>();
+        Set<TopicPartition> created = new TreeSet<>();
+        Set<TopicPartition> changed = new TreeSet<>();
+        new TreeMap<>(found).forEach((partition, state) -> {
+            Optional<PartitionRegistration> known = context.registration(partition);
+            if (!known.equals(Optional.of(state))) {
+                records.add(new ControllerRecord.PartitionObserved(partition, state));
+                (known.isEmpty() ? created : changed).add(partition);
+            }
+        });
+        return new Decision(
+                records,
+                List.of(new Notice.LeadershipChanged(created, true), new Notice.LeadershipChanged(changed, false)),
+                List.of(new ControllerEvent.ReassignmentsProgressed(changed)));
     }
 
     /** Leaders before AlterPartition write the state themselves. All brokers must get it. */

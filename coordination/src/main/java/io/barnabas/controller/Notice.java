@@ -36,11 +36,11 @@ public sealed interface Notice {
         }
     }
 
-    /** Brokers that have just started get the full state. */
-    record BrokersArrived(Set<Integer> brokers) implements Notice {
+    /** These brokers get all metadata, and the leadership of all their replicas. */
+    record FullState(Set<Integer> brokers) implements Notice {
         @Override
         public void addTo(ControllerBrokerRequestBatch batch) {
-            batch.addArrived(brokers);
+            batch.addFullState(brokers);
         }
     }
 

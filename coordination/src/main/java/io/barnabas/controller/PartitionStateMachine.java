@@ -1,12 +1,14 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,10 +92,18 @@ final class PartitionStateMachine {
      * Removes members from leaderships and in-sync sets that restarted while there was no controller. They may have
      * lost acknowledged records that were not flushed. This happens only if another live member did not restart.
      */
-    List<ControllerRecord> withoutReturned(Map<TopicPartition, Set<Integer>> returned) {
-        return changes(returned.keySet(), (partition, now) -> {
+    List<ControllerRecord> withoutRestarted() {
+        // A broker's epoch is the id of the transaction that registered it.
+        long latestEpoch = context.liveOrShuttingDownBrokers().values().stream()
+                .mapToLong(BrokerRegistration::epoch)
+                .max()
+                .orElse(0);
+        Set<TopicPartition> suspects = context.partitionsWhere(
+                state -> state.zxid() < latestEpoch && state.isr().stream().anyMatch(r -> hasRestarted(r, state)));
+        return changes(suspects, (partition, now) -> {
+            PartitionImage state = Objects.requireNonNull(context.image().partition(partition));
             List<Integer> stayed = now.isr().stream()
-                    .filter(r -> !returned.get(partition).contains(r) && context.isReplicaPresent(r, partition))
+                    .filter(r -> !hasRestarted(r, state) && context.isReplicaPresent(r, partition))
                     .toList();
             if (stayed.contains(now.leader())) {
                 return Optional.of(now.newLeaderAndIsr(now.leader(), stayed));
@@ -102,6 +112,11 @@ final class PartitionStateMachine {
                             context.replicas(partition), stayed, r -> context.isReplicaOnline(r, partition), false)
                     .map(elected -> now.newLeaderAndIsr(elected.leader(), online(stayed, partition)));
         });
+    }
+
+    private boolean hasRestarted(int replica, PartitionImage state) {
+        BrokerRegistration broker = context.liveOrShuttingDownBrokers().get(replica);
+        return broker != null && broker.epoch() > state.zxid();
     }
 
     /** Topics of those partitions that only an unclean election could give a leader. */

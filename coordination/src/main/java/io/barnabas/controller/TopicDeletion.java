@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +34,7 @@ final class TopicDeletion {
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> forgotten = new TreeSet<>();
         for (String topic : new TreeSet<>(topics)) {
-            if (!enabled || !context.topics().containsKey(topic)) {
+            if (!enabled || !context.hasTopic(topic)) {
                 records.add(new ControllerRecord.TopicDeletionRefused(topic));
             } else if (!context.isQueuedForDeletion(topic)) {
                 records.add(new ControllerRecord.TopicDeletionQueued(topic));
@@ -58,14 +57,11 @@ final class TopicDeletion {
         for (String topic : context.topicsToDelete()) {
             Set<PartitionAndReplica> replicas = replicas(topic);
             if (replicas.stream().allMatch(r -> has(r, ReplicaState.DELETION_SUCCESSFUL))) {
-                Set<Integer> partitions = Optional.ofNullable(context.topics().get(topic))
-                        .map(t -> t.partitions().keySet())
-                        .orElse(Set.of());
-                records.add(new ControllerRecord.TopicRemoved(topic, Set.copyOf(partitions)));
+                records.add(new ControllerRecord.TopicRemoved(topic));
                 continue;
             }
             for (PartitionAndReplica replica : replicas) {
-                if (context.deletion(replica).isEmpty() && context.isLiveOrShuttingDown(replica.replica())) {
+                if (context.deletion(replica).isEmpty() && isReachable(replica.replica())) {
                     records.add(new ReplicaDeletionChanged(replica, ReplicaState.DELETION_STARTED));
                     started.add(replica);
                 }
@@ -74,6 +70,11 @@ final class TopicDeletion {
         return records.isEmpty()
                 ? Decision.NONE
                 : new Decision(records, List.of(new Notice.StopReplicas(started, true)), List.of());
+    }
+
+    /** A broker that only lost its session still knows the topic. It must hear of the deletion before that can finish. */
+    private boolean isReachable(int broker) {
+        return context.isLiveOrShuttingDown(broker) && !context.fullStates().holdsBackAll(broker);
     }
 
     /** A broker has deleted replicas, or could not. */

@@ -1,8 +1,10 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +25,13 @@ final class Topics {
     Decision onChange(Set<String> topics, List<TopicAssignment> newTopics) {
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> added = new TreeSet<>();
-        for (String known : context.topics().keySet()) {
+        for (String known : context.image().topicNames()) {
             if (!topics.contains(known)) {
                 records.add(new ControllerRecord.TopicForgotten(known));
             }
         }
         for (TopicAssignment topic : newTopics) {
-            if (!context.topics().containsKey(topic.topic())) {
+            if (!context.hasTopic(topic.topic())) {
                 addTopic(topic, records, added);
             }
         }
@@ -50,7 +52,7 @@ final class Topics {
      * itself, so the data that was read can only be older.
      */
     Decision onPartitionModifications(TopicAssignment topic) {
-        TopicAssignment known = context.topics().get(topic.topic());
+        TopicImage known = context.image().topic(topic.topic());
         if (known == null) {
             return Decision.NONE;
         }
@@ -62,21 +64,18 @@ final class Topics {
             return new Decision(records, List.of(), newPartitions(added));
         }
         Map<Integer, ReplicaAssignment> partitions = new TreeMap<>(topic.partitions());
-        partitions.keySet().removeAll(known.partitions().keySet());
+        partitions.keySet().removeIf(index -> known.partition(index) != null);
         if (partitions.isEmpty() || context.isQueuedForDeletion(topic.topic())) {
             return Decision.NONE;
         }
-        partitions.keySet().forEach(p -> added.add(new TopicPartition(topic.topic(), p)));
-        partitions.putAll(known.partitions());
-        records.add(new ControllerRecord.TopicObserved(known.withPartitions(partitions)));
+        addTopic(topic.withTopicId(known.topicId()).withPartitions(partitions), records, added);
         return new Decision(records, List.of(), newPartitions(added));
     }
 
     /** Whether the topic was deleted and created again with the same name. */
-    private static boolean isAnother(TopicAssignment known, TopicAssignment topic) {
-        return known.topicId().isPresent()
-                && topic.topicId().isPresent()
-                && !known.topicId().equals(topic.topicId());
+    private static boolean isAnother(TopicImage known, TopicAssignment topic) {
+        return !known.topicId().equals(Uuid.ZERO_UUID)
+                && topic.topicId().filter(id -> !id.equals(known.topicId())).isPresent();
     }
 
     Decision onNewPartitions(Set<TopicPartition> partitions) {

@@ -168,9 +168,9 @@ class ControllerElectionsTest {
                 to 2: LeaderAndIsr v7 t-1 leader=2 epoch=1 isr=[2]
                 to 2: UpdateMetadata v8 brokers=[2] t-0 leader=2 offline=[1], t-1 leader=2 offline=[1]
                 connect 1
+                to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=2, t-1 leader=2
                 to 1: UpdateMetadata v8 full brokers=[1, 2] t-0 leader=2, t-1 leader=2
                 to 1: LeaderAndIsr v7 t-0 leader=2 epoch=1 isr=[2], t-1 leader=2 epoch=1 isr=[2]
-                to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=2, t-1 leader=2
                 """,
                 restarted);
     }
@@ -223,14 +223,14 @@ class ControllerElectionsTest {
                 disconnect 1
                 to 2: UpdateMetadata v8 brokers=[2] t-0 leader=-2 offline=[1], t-1 leader=-2 offline=[1]
                 connect 1
-                to 1: UpdateMetadata v8 full brokers=[1, 2] t-0 leader=-2, t-1 leader=-2
                 to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=-2, t-1 leader=-2
+                to 1: UpdateMetadata v8 full brokers=[1, 2] t-0 leader=-2, t-1 leader=-2
                 to 1: StopReplica v4 t-0 epoch=-2 delete
                 """,
                 transcript.on(new BrokerChange(List.of(broker(1, 500), broker(2, 102)))));
         assertEquals(
                 """
-                remove topic t [0, 1]
+                remove topic t
                 """,
                 transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE))));
     }

@@ -23,6 +23,8 @@ import io.barnabas.controller.ControllerEvent.UncleanLeaderElectionEnabled;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.PartitionRegistration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,12 +87,12 @@ class KafkaControllerTest {
                 create t-3 leader=2 epoch=0 isr=[2] by=7
                 change t-0 leader=2 epoch=5 isr=[2] by=7 from v9
                 change t-1 leader=-1 epoch=5 isr=[3] by=7 from v9
+                may be led uncleanly? [t]
                 change t-2 leader=2 epoch=5 isr=[2] by=7 from v9
                 to 2: UpdateMetadata v8 full brokers=[2] t-0 leader=2 offline=[3], t-1 leader=-1 offline=[3], t-2 leader=2 \
                 offline=[3], t-3 leader=2 offline=[3]
                 to 2: LeaderAndIsr v7 t-0 leader=2 epoch=5 isr=[2], t-1 leader=-1 epoch=5 isr=[3], t-2 leader=2 epoch=5 \
                 isr=[2], t-3 leader=2 epoch=0 isr=[2] new
-                may be led uncleanly? [t]
                 """,
                 text);
     }
@@ -180,10 +182,10 @@ class KafkaControllerTest {
         assertEquals(
                 """
                 connect 1
-                to 1: UpdateMetadata v8 full brokers=[1, 3] t-0 leader=-1 offline=[2]
-                to 1: LeaderAndIsr v7 t-0 leader=-1 epoch=2 isr=[2]
                 to 3: UpdateMetadata v8 brokers=[1, 3] t-0 leader=-1 offline=[2]
                 may be led uncleanly? [t]
+                to 1: UpdateMetadata v8 full brokers=[1, 3] t-0 leader=-1 offline=[2]
+                to 1: LeaderAndIsr v7 t-0 leader=-1 epoch=2 isr=[2]
                 """,
                 notInSync);
         assertEquals(
@@ -192,9 +194,9 @@ class KafkaControllerTest {
                 change t-0 leader=2 epoch=3 isr=[2] by=7 from v2
                 to 1: LeaderAndIsr v7 t-0 leader=2 epoch=3 isr=[2]
                 to 1: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
+                to 3: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
                 to 2: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
                 to 2: LeaderAndIsr v7 t-0 leader=2 epoch=3 isr=[2]
-                to 3: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
                 """,
                 inSync);
     }
@@ -256,9 +258,9 @@ class KafkaControllerTest {
                 to 2: LeaderAndIsr v7 t-0 leader=2 epoch=1 isr=[2]
                 to 2: UpdateMetadata v8 brokers=[2] t-0 leader=2 offline=[1]
                 connect 1
+                to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=2
                 to 1: UpdateMetadata v8 full brokers=[1, 2] t-0 leader=2
                 to 1: LeaderAndIsr v7 t-0 leader=2 epoch=1 isr=[2]
-                to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=2
                 """,
                 withT().on(new BrokerChange(List.of(broker(1, 999), broker(2, 102)))));
     }
@@ -275,11 +277,13 @@ class KafkaControllerTest {
                 brokers(1, 2),
                 List.of(topic("t", List.of(1, 2), List.of(2, 1), List.of(1, 2))),
                 Map.of(led, byOne, followed, new LeaderAndIsr(2, List.of(2, 1)), alone, byOne));
-        Map<TopicPartition, Set<Integer>> returned = Map.of(led, Set.of(1), followed, Set.of(1), alone, Set.of(1, 2));
+        // Broker 1 has registered after all states were written, and broker 2 after the last one.
+        MetadataDelta older = new MetadataDelta(state.image());
+        older.setBrokers(List.of(broker(1, Transcript.STATE_ZXID + 1), broker(2, 102)));
+        older.setRegistration(alone, new PartitionRegistration(byOne, 6), 50);
 
         // When
-        t.on(new ControllerEvent.Startup(new ClusterState(
-                7, state.liveBrokers(), state.topics(), state.partitions(), Set.of(), returned, true)));
+        t.on(new ControllerEvent.Startup(new ClusterState(7, older.apply(), Set.of(), Set.of(), true)));
 
         // Then
         assertEquals(new LeaderAndIsr(2, 1, List.of(2), LeaderAndIsr.RECOVERED, 1), leaderAndIsr(t, led));
@@ -380,7 +384,7 @@ class KafkaControllerTest {
                         .map(l -> l + "\n")
                         .collect(java.util.stream.Collectors.joining()));
         assertEquals("", first);
-        assertEquals("remove topic t [0]\n", second);
+        assertEquals("remove topic t\n", second);
     }
 
     @Test
@@ -399,7 +403,7 @@ class KafkaControllerTest {
         assertEquals(
                 "to 2: StopReplica v4 t-0 epoch=-2 delete",
                 back.lines().reduce((a, b) -> b).orElseThrow());
-        assertEquals("remove topic t [0]\n", done);
+        assertEquals("remove topic t\n", done);
     }
 
     @Test

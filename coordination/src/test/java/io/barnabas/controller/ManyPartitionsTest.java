@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
-import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.controller.ControllerEvent.BrokerChange;
 import io.barnabas.controller.ControllerEvent.ControlledShutdown;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayDeque;
@@ -46,7 +45,7 @@ class ManyPartitionsTest {
         long startNs = System.nanoTime();
         Random random = new Random(4);
         on("startup", new ControllerEvent.Startup(state(random)));
-        assertEquals(BROKERS, sent(UpdateMetadataRequestData.class));
+        assertEquals(BROKERS, sent(EncodedUpdateMetadata.class));
         assertEquals(BROKERS, sent(LeaderAndIsrRequestData.class));
 
         // When
@@ -56,7 +55,7 @@ class ManyPartitionsTest {
         int onIt = controller.context().partitionsOnBroker(2).size();
         assertTrue(onIt > 5_000, onIt + " of 10,000 partitions are on a broker of five with three replicas each");
         assertEquals(onIt, records);
-        assertEquals(BROKERS - 1, sent(UpdateMetadataRequestData.class));
+        assertEquals(BROKERS - 1, sent(EncodedUpdateMetadata.class));
         assertEquals(BROKERS - 1, sent(LeaderAndIsrRequestData.class));
 
         // When
@@ -64,7 +63,7 @@ class ManyPartitionsTest {
 
         // Then
         assertEquals(0, records);
-        assertEquals(BROKERS, sent(UpdateMetadataRequestData.class));
+        assertEquals(BROKERS, sent(EncodedUpdateMetadata.class));
         assertEquals(1, sent(LeaderAndIsrRequestData.class));
 
         // When
@@ -96,6 +95,10 @@ class ManyPartitionsTest {
             for (int i = followUps.size() - 1; i >= 0; i--) {
                 events.addFirst(followUps.get(i));
             }
+            Set<Integer> urgent = controller.context().fullStates().urgent();
+            if (events.isEmpty() && !urgent.isEmpty()) {
+                events.add(new ControllerEvent.FullStateDue(urgent));
+            }
         }
         System.out.println(what + " of 10,000 partitions: " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)
                 + " ms, " + records + " records");
@@ -113,19 +116,17 @@ class ManyPartitionsTest {
 
     private static ClusterState state(Random random) {
         List<TopicAssignment> topics = new ArrayList<>();
-        Map<TopicPartition, PartitionRegistration> states = new TreeMap<>();
+        Map<TopicPartition, LeaderAndIsr> states = new TreeMap<>();
         for (int t = 0; t < TOPICS; t++) {
             Map<Integer, ReplicaAssignment> partitions = new TreeMap<>();
             for (int p = 0; p < PARTITIONS_OF_EACH; p++) {
                 int first = random.nextInt(BROKERS);
                 List<Integer> replicas = List.of(first, (first + 1) % BROKERS, (first + 2) % BROKERS);
                 partitions.put(p, ReplicaAssignment.of(replicas));
-                states.put(
-                        new TopicPartition("topic" + t, p),
-                        new PartitionRegistration(new LeaderAndIsr(first, replicas), 6));
+                states.put(new TopicPartition("topic" + t, p), new LeaderAndIsr(first, replicas));
             }
             topics.add(new TopicAssignment("topic" + t, Optional.of(new Uuid(1, t)), partitions));
         }
-        return new ClusterState(7, brokers(Set.of()), topics, states, Set.of(), Map.of(), true);
+        return Transcript.state(brokers(Set.of()), topics, states);
     }
 }

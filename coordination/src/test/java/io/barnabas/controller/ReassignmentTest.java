@@ -286,19 +286,13 @@ class ReassignmentTest {
                 connect 1
                 connect 2
                 connect 3
-                to 1: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
-                to 1: LeaderAndIsr v7 t-0 leader=1 epoch=0 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1]
-                to 2: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
-                to 2: LeaderAndIsr v7 t-0 leader=1 epoch=0 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1]
-                to 3: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
-                to 3: LeaderAndIsr v7 t-0 leader=1 epoch=0 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1] new
                 change t-0 leader=1 epoch=1 isr=[1, 2] by=7 from v0
+                to 1: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
                 to 1: LeaderAndIsr v7 t-0 leader=1 epoch=1 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1]
-                to 1: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=1
+                to 2: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
                 to 2: LeaderAndIsr v7 t-0 leader=1 epoch=1 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1]
-                to 2: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=1
+                to 3: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=1
                 to 3: LeaderAndIsr v7 t-0 leader=1 epoch=1 isr=[1, 2] replicas=[2, 3, 1] adding [3] removing [1] new
-                to 3: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=1
                 """,
                 new Transcript()
                         .on(startup(
@@ -312,19 +306,13 @@ class ReassignmentTest {
                 connect 1
                 connect 2
                 connect 3
-                to 1: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
-                to 1: LeaderAndIsr v7 t-0 leader=2 epoch=0 isr=[2, 3] replicas=[2, 3, 1] adding [3] removing [1]
-                to 2: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
-                to 2: LeaderAndIsr v7 t-0 leader=2 epoch=0 isr=[2, 3] replicas=[2, 3, 1] adding [3] removing [1]
-                to 3: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
-                to 3: LeaderAndIsr v7 t-0 leader=2 epoch=0 isr=[2, 3] replicas=[2, 3, 1] adding [3] removing [1]
                 change t-0 leader=2 epoch=1 isr=[2, 3] by=7 from v0
-                to 1: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
                 to 1: StopReplica v4 t-0 epoch=1 delete
+                to 1: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
+                to 2: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
                 to 2: LeaderAndIsr v7 t-0 leader=2 epoch=1 isr=[2, 3]
-                to 2: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
+                to 3: UpdateMetadata v8 full brokers=[1, 2, 3] t-0 leader=2
                 to 3: LeaderAndIsr v7 t-0 leader=2 epoch=1 isr=[2, 3]
-                to 3: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
                 """,
                 new Transcript()
                         .on(startup(

@@ -8,8 +8,11 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
@@ -34,6 +37,8 @@ import java.util.stream.Collectors;
  * </pre>
  */
 final class Transcript {
+    static final long STATE_ZXID = 1_000;
+
     private final StringBuilder text = new StringBuilder();
     private KafkaController controller;
 
@@ -69,14 +74,30 @@ final class Transcript {
 
     static ClusterState state(
             List<BrokerRegistration> brokers, List<TopicAssignment> topics, Map<TopicPartition, LeaderAndIsr> states) {
-        Map<TopicPartition, PartitionRegistration> partitions = new TreeMap<>();
-        states.forEach(
-                (partition, leaderAndIsr) -> partitions.put(partition, new PartitionRegistration(leaderAndIsr, 6)));
-        return new ClusterState(7, brokers, topics, partitions, Set.of(), Map.of(), true);
+        return new ClusterState(7, image(brokers, topics, states), Set.of(), Set.of(), true);
     }
 
-    /** The event and all that follows from it. */
+    /** The states were written by controller 6, after all brokers had registered. */
+    static MetadataImage image(
+            List<BrokerRegistration> brokers, List<TopicAssignment> topics, Map<TopicPartition, LeaderAndIsr> states) {
+        MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY);
+        delta.setController(1);
+        delta.setBrokers(brokers);
+        topics.forEach(delta::setTopic);
+        states.forEach((partition, state) ->
+                delta.setRegistration(partition, new PartitionRegistration(state, 6), STATE_ZXID));
+        return delta.apply();
+    }
+
+    /** The event and all that follows from it, with the full state for the brokers that need it at once. */
     String on(ControllerEvent event) {
+        String first = only(event);
+        Set<Integer> urgent = controller.context().fullStates().urgent();
+        return urgent.isEmpty() ? first : first + only(new ControllerEvent.FullStateDue(urgent));
+    }
+
+    /** The event and its follow-ups. */
+    String only(ControllerEvent event) {
         text.setLength(0);
         Deque<ControllerEvent> events = new ArrayDeque<>(List.of(event));
         while (!events.isEmpty()) {
@@ -127,7 +148,7 @@ final class Transcript {
             line("change " + r.partition() + " " + text(r.registration()) + " from v"
                     + r.registration().leaderAndIsr().partitionEpoch());
         } else if (record instanceof ControllerRecord.TopicRemoved r) {
-            line("remove topic " + r.topic() + " " + new java.util.TreeSet<>(r.partitions()));
+            line("remove topic " + r.topic());
         } else if (record instanceof ControllerRecord.TopicDeletionRefused r) {
             line("refuse deletion " + r.topic());
         } else if (record instanceof ControllerRecord.AssignmentChanged r) {
@@ -164,8 +185,8 @@ final class Transcript {
             String version = " v" + send.version();
             if (send.request() instanceof LeaderAndIsrRequestData request) {
                 line(to + "LeaderAndIsr" + version + " " + text(request));
-            } else if (send.request() instanceof UpdateMetadataRequestData request) {
-                line(to + "UpdateMetadata" + version + text(request));
+            } else if (send.request() instanceof EncodedUpdateMetadata request) {
+                line(to + "UpdateMetadata" + version + text(request.decode()));
             } else if (send.request() instanceof StopReplicaRequestData request) {
                 line(to + "StopReplica" + version + " " + text(request));
             }

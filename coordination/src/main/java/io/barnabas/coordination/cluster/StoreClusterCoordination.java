@@ -163,6 +163,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         return started;
     }
 
+    /** Null until it has been started. For the simulation's checks. */
+    public StoreController controller() {
+        return controller;
+    }
+
     @Override
     public TopicAdmin topicAdmin() {
         return topicAdmin;

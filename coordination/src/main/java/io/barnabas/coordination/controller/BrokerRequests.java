@@ -21,13 +21,16 @@ import java.util.TreeSet;
 final class BrokerRequests {
     private final BrokerChannel channel;
     private final TermContext term;
+    private final UnansweredRequests unanswered;
 
-    BrokerRequests(BrokerChannel channel, TermContext term) {
+    BrokerRequests(BrokerChannel channel, TermContext term, UnansweredRequests unanswered) {
+        this.unanswered = unanswered;
         this.channel = channel;
         this.term = term;
     }
 
     void send(ControllerEffect.SendRequest send) {
+        unanswered.onSent(send);
         channel.send(
                 send.brokerId(),
                 send.request(),
@@ -35,13 +38,20 @@ final class BrokerRequests {
                 response -> term.execute(() -> onResponse(send, response)));
     }
 
+    void removeBroker(int brokerId) {
+        channel.removeBroker(brokerId);
+        unanswered.onBrokerRemoved(brokerId);
+    }
+
     private void onResponse(ControllerEffect.SendRequest sent, ApiMessage response) {
+        unanswered.onAnswered(sent);
         if (sent.request() instanceof StopReplicaRequestData request
                 && response instanceof StopReplicaResponseData answer) {
             onStopReplicaResponse(sent.brokerId(), request, answer);
         } else if (response instanceof LeaderAndIsrResponseData answer && answer.errorCode() == Errors.NONE.code()) {
             onLeaderAndIsrResponse(sent.brokerId(), answer);
         }
+        term.wake();
     }
 
     private void onStopReplicaResponse(int brokerId, StopReplicaRequestData request, StopReplicaResponseData answer) {

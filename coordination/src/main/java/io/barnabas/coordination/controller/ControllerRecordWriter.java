@@ -103,7 +103,7 @@ final class ControllerRecordWriter {
 
         @Override
         public void on(ControllerRecord.NotificationsHandled record) {
-            chunks(paths(record), RECORDS_PER_MULTI).forEach(this::delete);
+            Futures.chunks(paths(record), RECORDS_PER_MULTI).forEach(this::delete);
         }
 
         private void delete(List<String> paths) {
@@ -114,7 +114,7 @@ final class ControllerRecordWriter {
             List<CompletableFuture<?>> writes = new ArrayList<>();
             others.forEach(write -> writes.add(write.get()));
             writes.add(createPartitions(created));
-            chunks(changes, RECORDS_PER_MULTI).forEach(chunk -> writes.add(fenced.multi(chunk)));
+            Futures.chunks(changes, RECORDS_PER_MULTI).forEach(chunk -> writes.add(fenced.multi(chunk)));
             return Futures.all(writes);
         }
     }
@@ -150,7 +150,7 @@ final class ControllerRecordWriter {
         created.forEach(r -> topics.add(r.partition().topic()));
         List<CompletableFuture<?>> writes = new ArrayList<>();
         topics.forEach(topic -> writes.add(fenced.createFolder(TopicPartitionZNode.partitionsPath(topic))));
-        for (List<ControllerRecord.PartitionCreated> chunk : chunks(created, RECORDS_PER_MULTI)) {
+        for (List<ControllerRecord.PartitionCreated> chunk : Futures.chunks(created, RECORDS_PER_MULTI)) {
             List<Write> creates = new ArrayList<>();
             chunk.forEach(r -> creates.addAll(createPartition(r)));
             writes.add(fenced.multi(creates)
@@ -185,7 +185,7 @@ final class ControllerRecordWriter {
                         store.children(TopicPartitionZNode.partitionsPath(topic)), Code.NO_NODE, List.<String>of())
                 .thenCompose(names -> {
                     List<CompletableFuture<?>> deletes = new ArrayList<>();
-                    for (List<String> chunk : chunks(names, RECORDS_PER_MULTI)) {
+                    for (List<String> chunk : Futures.chunks(names, RECORDS_PER_MULTI)) {
                         List<String> paths = new ArrayList<>();
                         for (String name : chunk) {
                             TopicPartition partition = new TopicPartition(topic, Integer.parseInt(name));
@@ -212,13 +212,5 @@ final class ControllerRecordWriter {
                 .thenCompose(found -> found.isPresent()
                         ? fenced.deleteLeniently(List.of(path))
                         : CompletableFuture.completedFuture(null));
-    }
-
-    private static <T> List<List<T>> chunks(List<T> list, int size) {
-        List<List<T>> chunks = new ArrayList<>();
-        for (int from = 0; from < list.size(); from += size) {
-            chunks.add(list.subList(from, Math.min(list.size(), from + size)));
-        }
-        return chunks;
     }
 }

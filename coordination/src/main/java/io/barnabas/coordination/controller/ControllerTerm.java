@@ -1,6 +1,7 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.controller.ClusterCounts;
 import io.barnabas.controller.ClusterState;
@@ -16,13 +17,13 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.controller.ControllerElection.Outcome.Elected;
+import io.barnabas.coordination.controller.FailedWrite.Remedy;
 import io.barnabas.coordination.store.FencedStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
-import io.barnabas.coordination.store.MetadataStoreException;
-import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
 import io.barnabas.coordination.znode.FeatureZNode;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayDeque;
@@ -31,8 +32,10 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,12 +46,16 @@ import org.slf4j.LoggerFactory;
  * One term of this broker as the controller. It processes one event at a time: decide, persist, replay, effects. While
  * a write is in progress, the next events wait. All methods run on the controller's thread.
  *
- * <p>If a write fails for a reason other than fencing, the content of the store is unknown. Then the term reads
- * everything again and continues as if it had just started.
+ * <p>If a write fails for a reason other than fencing, the term reads the znodes that it touched (see {@link FailedWrite}).
+ * If that does not help, or an event fails, it reads everything again and continues as if it had just started.
  */
 final class ControllerTerm {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
     private static final Logger STATE_CHANGES = LoggerFactory.getLogger("state.change.logger");
+    private static final String FENCED = "another controller has been elected";
+    /** The writes and decisions of one event, before everything is read again. */
+    private static final int MAX_ATTEMPTS = 5;
+
     private static final long MIN_RELOAD_PAUSE_MS = 250;
     private static final long MAX_RELOAD_PAUSE_MS = 30_000;
     /** A new controller gives brokers time to connect to each other before it rebalances leaders. */
@@ -56,7 +63,9 @@ final class ControllerTerm {
     /** Counting looks at all partitions, so it follows a change after this time, and then only once. */
     private static final long COUNT_DELAY_MS = 500;
 
-    private final Outside outside;
+    private static final Function<KafkaController, Supplier<Void>> NO_ANSWER = kafka -> () -> null;
+
+    private final Dependencies dependencies;
     private final ControllerConfig config;
     private final ControllerEventManager events;
     private final Elected elected;
@@ -67,9 +76,14 @@ final class ControllerTerm {
     private final Deque<Task> tasks = new ArrayDeque<>();
     private final Effects effects = new Effects();
     private KafkaController kafka;
-    private ClusterNews news;
+    private ClusterWatcher watcher;
     private LoadedTerm term;
     private BrokerRequests requests;
+    private FullStatePacer pacer;
+    /** The topics with which the term began, until their assignments are watched. */
+    private List<String> unwatchedTopics = List.of();
+
+    private boolean watching;
     private UncleanElectionConfig uncleanElection;
     private boolean busy = true;
     private boolean suspended;
@@ -84,46 +98,62 @@ final class ControllerTerm {
             ControllerEvent event,
             Function<KafkaController, Supplier<?>> onDecide,
             CompletableFuture<Object> answer,
-            long queuedNs) {}
+            long queuedNs,
+            boolean isFollowUp,
+            int failures) {
+        Task afterFailure(long newQueuedNs) {
+            return new Task(event, onDecide, answer, newQueuedNs, true, failures + 1);
+        }
+    }
 
     /** The services that a term uses. */
-    record Outside(
+    record Dependencies(
             MetadataStore store,
             ConfigStore configs,
             Supplier<Uuid> uuids,
             BrokerChannel channel,
             BrokerProbe probe,
+            Time time,
             ControllerMetrics metrics) {}
 
     ControllerTerm(
-            Outside outside,
+            Dependencies dependencies,
             ControllerConfig config,
             ControllerEventManager events,
             Elected elected,
             Consumer<String> resign) {
-        this.outside = outside;
+        this.dependencies = dependencies;
         this.config = config;
         this.events = events;
         this.elected = elected;
         this.resign = resign;
-        this.fenced = new FencedStore(outside.store(), elected.epochVersion());
-        this.writer = new ControllerRecordWriter(outside.store(), fenced);
+        this.fenced = new FencedStore(dependencies.store(), elected.epochVersion());
+        this.writer = new ControllerRecordWriter(dependencies.store(), fenced);
         this.protocol = InterBrokerProtocol.parse(config.interBrokerProtocolVersion());
-        this.uncleanElection =
-                new UncleanElectionConfig(outside.configs(), config.brokerId(), config.uncleanLeaderElectionEnable());
+        this.uncleanElection = new UncleanElectionConfig(
+                dependencies.configs(), config.brokerId(), config.uncleanLeaderElectionEnable());
     }
 
-    /** Reads everything and begins. */
-    void load() {
+    /** Reads what the mirror lacks, and begins. */
+    void load(TopicsMirror mirror) {
         busy = true;
         generation++;
         dropTasks();
         LoadedTerm current = new LoadedTerm(generation);
         term = current;
-        requests = new BrokerRequests(outside.channel(), current);
-        news = new ClusterNews(config, outside, current, this::identify);
+        UnansweredRequests unanswered = new UnansweredRequests();
+        requests = new BrokerRequests(dependencies.channel(), current, unanswered);
+        pacer = new FullStatePacer(current, unanswered, this::onStalled);
+        ClusterReader reader = new ClusterReader(
+                config.brokerId(),
+                dependencies.store(),
+                dependencies.time(),
+                events::put,
+                protocol.isTopicIdsSupported() ? this::identify : null);
+        watcher = new ClusterWatcher(config, dependencies, current, reader);
+        watching = false;
         fenced.createMissing(FeatureZNode.PATH, FeatureZNode.encodeEmpty())
-                .thenCombine(news.readAll(elected.controllerEpoch()), (nothing, state) -> state)
+                .thenCombine(reader.readState(elected.controllerEpoch(), mirror), (nothing, state) -> state)
                 .whenComplete((state, thrown) -> current.execute(() -> begin(state, thrown)));
     }
 
@@ -132,44 +162,30 @@ final class ControllerTerm {
      * directories contain it and brokers refuse to load replicas with another id.
      */
     private CompletableFuture<TopicAssignment> identify(TopicAssignment topic, int version) {
-        if (!protocol.isTopicIdsSupported()) {
-            return CompletableFuture.completedFuture(topic);
-        }
-        CompletableFuture<TopicAssignment> identified = new CompletableFuture<>();
-        events.put(() -> writer.assignTopicId(
-                        topic,
-                        version,
-                        kafka().map(known -> known.context().topics().get(topic.topic()))
-                                .flatMap(TopicAssignment::topicId)
-                                .orElseGet(outside.uuids()))
-                .whenComplete((result, thrown) -> {
-                    if (thrown == null) {
-                        identified.complete(result);
-                    } else {
-                        identified.completeExceptionally(thrown);
-                    }
-                }));
-        return identified;
+        Uuid topicId = kafka().map(known -> known.context().image().topicId(topic.topic()))
+                .filter(known -> !known.equals(Uuid.ZERO_UUID))
+                .orElseGet(dependencies.uuids());
+        return writer.assignTopicId(topic, version, topicId);
     }
 
     private void begin(ClusterState state, Throwable thrown) {
         if (thrown != null && FencedStore.isFenced(thrown)) {
-            onFailedWrite(thrown);
+            resign.accept(FENCED);
             return;
         }
         if (thrown != null) {
             reloadLater("the cluster's state cannot be read: "
-                    + Futures.cause(thrown).getMessage());
+                    + Failures.triage(Futures.cause(thrown)).getMessage());
             return;
         }
         disconnect();
         kafka = new KafkaController(
                 config.brokerId(), config.interBrokerListenerName(), protocol, config.deleteTopicEnable());
         busy = false;
-        tasks.addFirst(task(new ControllerEvent.Startup(state)));
+        unwatchedTopics = state.image().topicNames();
+        tasks.addFirst(followUp(new ControllerEvent.Startup(state)));
         next();
-        news.loaded(state.liveBrokers());
-        new AdminNodes(outside.store(), term).begin();
+        new AdminNodes(dependencies.store(), term).begin();
         if (config.rebalance().enable()) {
             rebalanceLater(FIRST_REBALANCE_MS);
         }
@@ -203,7 +219,7 @@ final class ControllerTerm {
 
     private void disconnect() {
         if (kafka != null) {
-            kafka.context().liveOrShuttingDownBrokers().keySet().forEach(outside.channel()::removeBroker);
+            kafka.context().liveOrShuttingDownBrokers().keySet().forEach(dependencies.channel()::removeBroker);
         }
     }
 
@@ -211,7 +227,8 @@ final class ControllerTerm {
     @SuppressWarnings("unchecked")
     <T> CompletableFuture<T> submit(ControllerEvent event, Function<KafkaController, Supplier<T>> onDecide) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
-        tasks.addLast(new Task(event, onDecide::apply, answer, outside.metrics().onQueued()));
+        tasks.addLast(
+                new Task(event, onDecide::apply, answer, dependencies.metrics().onQueued(), false, 0));
         next();
         return (CompletableFuture<T>) answer;
     }
@@ -241,33 +258,69 @@ final class ControllerTerm {
 
     /** The next block of producer ids for a broker, fenced as everything else this controller writes. */
     CompletableFuture<ProducerIdBlock> allocateProducerIds(int broker) {
-        return new StoreProducerIdAllocator(outside.store(), broker, List.of(fenced.fence())).allocateBlock();
+        return new StoreProducerIdAllocator(dependencies.store(), broker, List.of(fenced.fence())).allocateBlock();
     }
 
-    private Task task(ControllerEvent event) {
+    private Task followUp(ControllerEvent event) {
         return new Task(
                 event,
-                kafka -> () -> null,
+                NO_ANSWER::apply,
                 new CompletableFuture<>(),
-                outside.metrics().onQueued());
+                dependencies.metrics().onQueued(),
+                true,
+                0);
     }
 
     private void submit(ControllerEvent event) {
-        tasks.addLast(task(event));
-        next();
+        submit(event, NO_ANSWER);
     }
 
     private void dropTasks() {
         List<Task> dropped = new ArrayList<>(tasks);
         tasks.clear();
-        outside.metrics().onDropped(dropped.size());
+        dependencies.metrics().onDropped(dropped.size());
         dropped.forEach(t -> t.answer().completeExceptionally(new CoordinationException("the controller starts over")));
     }
 
     private void next() {
-        while (!busy && !suspended && !ended && !tasks.isEmpty()) {
-            Task task = tasks.removeFirst();
+        while (!busy && !suspended && !ended) {
+            if (tasks.isEmpty() || !tasks.getFirst().isFollowUp()) {
+                betweenEvents();
+            }
+            Task task = tasks.pollFirst();
+            if (task == null) {
+                return;
+            }
             guarded(task, () -> process(task));
+        }
+    }
+
+    /** The work that grows with the cluster. It waits until the partitions of a failed broker have been decided. */
+    private void betweenEvents() {
+        if (!watching) {
+            watching = true;
+            watcher.start(
+                    List.copyOf(kafka.context().liveOrShuttingDownBrokers().values()));
+        }
+        if (!unwatchedTopics.isEmpty() && pacer.isQuiet()) {
+            watcher.watchAssignments(unwatchedTopics);
+            unwatchedTopics = List.of();
+        }
+        Set<Integer> wave = pacer.nextWave(kafka.context());
+        if (!wave.isEmpty()) {
+            tasks.addFirst(followUp(new ControllerEvent.FullStateDue(wave)));
+        }
+    }
+
+    private void onStalled(int brokerId) {
+        BrokerRegistration broker = kafka.context().liveOrShuttingDownBrokers().get(brokerId);
+        if (broker != null && brokerId != config.brokerId()) {
+            LOG.error(
+                    "[Controller id={}] Broker {} has not answered for {} ms, and the requests that wait take too much memory. It is treated as offline until it answers",
+                    config.brokerId(),
+                    brokerId,
+                    FullStatePacer.STALLED_MS);
+            watcher.onUnreachable(broker);
         }
     }
 
@@ -285,43 +338,82 @@ final class ControllerTerm {
     }
 
     private void process(Task task) {
-        outside.metrics().onBegin(task.event(), task.queuedNs());
+        dependencies.metrics().onBegin(task.event(), task.queuedNs());
         ControllerLogger.on(config.brokerId(), task.event(), kafka.context());
         Decision decision = kafka.decide(task.event());
         Supplier<?> answer = task.onDecide().apply(kafka);
-        List<ControllerRecord.Persisted> toPersist = decision.toPersist();
-        if (toPersist.isEmpty()) {
+        write(task, decision, answer, decision.toPersist());
+    }
+
+    /** Writes these records of the decision, and then applies it. */
+    private void write(Task task, Decision decision, Supplier<?> answer, List<ControllerRecord.Persisted> records) {
+        if (records.isEmpty()) {
             apply(decision, answer, task);
             return;
         }
+        await(task, writer.write(records), (nothing, thrown) -> {
+            if (thrown == null) {
+                reloadPauseMs = MIN_RELOAD_PAUSE_MS;
+                apply(decision, answer, task);
+            } else {
+                onFailedWrite(task, decision, answer, thrown);
+            }
+        });
+    }
+
+    /** Lets all other events wait until the store has answered. */
+    private <T> void await(Task task, CompletableFuture<T> request, BiConsumer<T, Throwable> then) {
         busy = true;
         int current = generation;
-        writer.write(toPersist)
-                .whenComplete((nothing, thrown) -> events.put(() -> {
-                    if (current != generation) {
-                        task.answer().completeExceptionally(new CoordinationException("the controller starts over"));
-                        return;
-                    }
-                    busy = false;
-                    if (thrown == null) {
-                        reloadPauseMs = MIN_RELOAD_PAUSE_MS;
-                        guarded(task, () -> apply(decision, answer, task));
-                        next();
-                    } else {
-                        task.answer().completeExceptionally(thrown);
-                        onFailedWrite(thrown);
-                    }
-                }));
+        request.whenComplete((result, thrown) -> events.put(() -> {
+            if (current != generation) {
+                task.answer().completeExceptionally(new CoordinationException("the controller starts over"));
+                return;
+            }
+            busy = false;
+            guarded(task, () -> then.accept(result, thrown));
+            next();
+        }));
+    }
+
+    private void onFailedWrite(Task failed, Decision decision, Supplier<?> answer, Throwable thrown) {
+        String reason = "a write failed: " + Futures.cause(thrown).getMessage();
+        if (FencedStore.isFenced(thrown)) {
+            failed.answer().completeExceptionally(thrown);
+            resign.accept(FENCED);
+            return;
+        }
+        LOG.info("[Controller id={}] Reading the affected znodes, because {}", config.brokerId(), reason);
+        await(failed, FailedWrite.read(dependencies.store(), decision.toPersist(), events::put), (found, unread) -> {
+            if (unread != null || failed.failures() + 1 >= MAX_ATTEMPTS || found.remedy() == Remedy.READ_EVERYTHING) {
+                failed.answer().completeExceptionally(thrown);
+                reloadLater(reason);
+            } else if (found.remedy() == Remedy.WRITE_THE_REST) {
+                write(failed.afterFailure(failed.queuedNs()), decision, answer, found.unwritten());
+            } else {
+                tasks.addFirst(failed.afterFailure(dependencies.metrics().onQueued()));
+                tasks.addFirst(followUp(new ControllerEvent.PartitionsReread(found.states())));
+                dependencies.metrics().onApplied(2);
+            }
+        });
     }
 
     private void apply(Decision decision, Supplier<?> answer, Task task) {
+        // The metrics read the state before the change. A read between two replays would build an image for each
+        // record.
+        decision.records().forEach(record -> dependencies.metrics().onRecord(kafka.context(), record));
         decision.records().forEach(this::replay);
         kafka.effects(decision).forEach(effect -> effect.accept(effects));
+        if (task.failures() > 0
+                && decision.records().stream().anyMatch(ControllerRecord.TopicRemoved.class::isInstance)) {
+            // The topic may have been created again while it was still known here.
+            watcher.readTopicsAndDeletions();
+        }
         List<ControllerEvent> followUps = decision.followUps();
         for (int i = followUps.size() - 1; i >= 0; i--) {
-            tasks.addFirst(task(followUps.get(i)));
+            tasks.addFirst(followUp(followUps.get(i)));
         }
-        outside.metrics().onApplied(followUps.size());
+        dependencies.metrics().onApplied(followUps.size());
         if (!decision.records().isEmpty()) {
             countLater();
         }
@@ -337,14 +429,13 @@ final class ControllerTerm {
                 () -> {
                     countScheduled = false;
                     if (!ended) {
-                        outside.metrics().onCounts(ClusterCounts.of(kafka.context()));
+                        dependencies.metrics().onCounts(ClusterCounts.of(kafka.context()));
                     }
                 },
                 COUNT_DELAY_MS);
     }
 
     private void replay(ControllerRecord record) {
-        outside.metrics().onRecord(kafka.context(), record);
         if (record instanceof ControllerRecord.TopicRemoved removed) {
             LOG.info(
                     "[Topic Deletion Manager {}] Deletion of topic {} successfully completed",
@@ -357,19 +448,12 @@ final class ControllerTerm {
         kafka.replay(record);
     }
 
-    private void onFailedWrite(Throwable thrown) {
-        if (FencedStore.isFenced(thrown)) {
-            resign.accept("another controller has been elected");
-        } else if (!MetadataStoreException.codeOf(thrown).equals(Code.SESSION_EXPIRED)) {
-            reloadLater("a write failed: " + Futures.cause(thrown).getMessage());
-        }
-    }
-
     private void reloadLater(String reason) {
         LOG.warn("[Controller id={}] Reloading the cluster state from ZooKeeper: {}", config.brokerId(), reason);
         busy = true;
         generation++;
-        new LoadedTerm(generation).executeLater(this::load, reloadPauseMs);
+        new LoadedTerm(generation)
+                .executeLater(() -> load(new TopicsMirror(dependencies.store(), events::put)), reloadPauseMs);
         reloadPauseMs = Math.min(2 * reloadPauseMs, MAX_RELOAD_PAUSE_MS);
     }
 
@@ -378,12 +462,14 @@ final class ControllerTerm {
         @Override
         public void on(ControllerEffect.AddBroker add) {
             LoadedTerm current = term;
-            outside.channel().addBroker(add.broker(), () -> current.execute(() -> news.onUnreachable(add.broker())));
+            dependencies
+                    .channel()
+                    .addBroker(add.broker(), () -> current.execute(() -> watcher.onUnreachable(add.broker())));
         }
 
         @Override
         public void on(ControllerEffect.RemoveBroker remove) {
-            outside.channel().removeBroker(remove.brokerId());
+            requests.removeBroker(remove.brokerId());
         }
 
         @Override
@@ -447,6 +533,11 @@ final class ControllerTerm {
         @Override
         public void submit(ControllerEvent event) {
             ControllerTerm.this.submit(event);
+        }
+
+        @Override
+        public void wake() {
+            next();
         }
     }
 }

@@ -26,6 +26,7 @@ import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.MetadataImage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,20 +42,25 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   waiting -- elected --> loading -- state read --> active -- fenced, session lost, other controller --> waiting
  *                             ^                        |
- *                             +--- doubtful write -----+
+ *                             +------- an error -------+
  * </pre>
+ *
+ * <p>While it waits, it may be a {@link Standby}, which has most of the state already.
  */
 public final class StoreController implements Controller {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
     private static final long RETRY_MS = 100;
     private static final long REFUSED_RETRY_MS = 5_000;
+    /** How long a standby has for the election before the other brokers take part. */
+    private static final long YIELD_MS = 250;
 
     private final MetadataStore store;
     private final ControllerConfig config;
-    private final ControllerTerm.Outside outside;
+    private final ControllerTerm.Dependencies dependencies;
     private final ControllerElection election;
     private final ControllerEventManager events;
-    private volatile ControllerTerm round;
+    private final Standby standby;
+    private volatile ControllerTerm term;
     private volatile boolean active;
     private volatile int activeControllerId = -1;
     private String lastRefusal = "";
@@ -74,16 +80,18 @@ public final class StoreController implements Controller {
             BrokerChannel channel) {
         this.store = store;
         this.config = config;
-        this.outside = new ControllerTerm.Outside(
+        this.dependencies = new ControllerTerm.Dependencies(
                 store,
                 configs,
                 environment.uuids(),
                 channel,
                 environment.probe(),
+                environment.time(),
                 new ControllerMetrics(environment.metrics(), environment.time(), this::isActive));
         this.election = new ControllerElection(store, environment, config.brokerId());
         this.events =
                 new ControllerEventManager(environment.threads().loop("controller-event-thread-" + config.brokerId()));
+        this.standby = new Standby(config.brokerId(), store, events);
     }
 
     public void start() {
@@ -100,15 +108,28 @@ public final class StoreController implements Controller {
         return activeControllerId;
     }
 
+    /**
+     * The image of the active controller, or of a standby that has read every change of which it has heard. For the
+     * simulation's checks: call it only on the controller's thread.
+     */
+    public Optional<MetadataImage> image() {
+        return term == null
+                ? standby.image()
+                : term.kafka().map(kafka -> kafka.context().image());
+    }
+
     public void onSuspended() {
         suspended = true;
-        events.put(() -> inRound(r -> r.suspend()));
+        events.put(() -> {
+            standby.stop();
+            inTerm(r -> r.suspend());
+        });
     }
 
     public void onReconnected() {
         suspended = false;
         events.put(() -> {
-            inRound(r -> r.resume());
+            inTerm(r -> r.resume());
             elect();
         });
     }
@@ -119,6 +140,7 @@ public final class StoreController implements Controller {
         events.put(() -> {
             // Watches end with the session.
             watched = false;
+            standby.onSessionLost();
             resign("the session is lost");
         });
     }
@@ -221,7 +243,7 @@ public final class StoreController implements Controller {
         boolean topic = entity.type().equals("topics");
         if (topic || entity.type().equals("brokers")) {
             Optional<String> name = topic ? Optional.of(entity.name()) : Optional.empty();
-            events.put(() -> inRound(r -> r.onUncleanElectionConfigChanged(name)));
+            events.put(() -> inTerm(r -> r.onUncleanElectionConfigChanged(name)));
         }
     }
 
@@ -238,7 +260,7 @@ public final class StoreController implements Controller {
         CompletableFuture<T> answer = new CompletableFuture<>();
         boolean taken = active
                 && events.offer(() -> {
-                    ControllerTerm current = round;
+                    ControllerTerm current = term;
                     if (current == null) {
                         answer.complete(refused);
                         return;
@@ -258,7 +280,7 @@ public final class StoreController implements Controller {
     }
 
     private void elect() {
-        if (closed || round != null) {
+        if (closed || term != null) {
             return;
         }
         if (electing) {
@@ -300,13 +322,14 @@ public final class StoreController implements Controller {
     }
 
     private void onOutcome(Outcome outcome) {
-        if (closed || round != null) {
+        if (closed || term != null) {
             return;
         }
         if (outcome instanceof Outcome.Elected elected) {
             takeOffice(elected);
         } else if (outcome instanceof Outcome.Lost lost) {
             activeControllerId = lost.controllerId();
+            standby.start();
             LOG.debug(
                     "[Controller id={}] Broker {} has been elected as the controller.",
                     config.brokerId(),
@@ -343,19 +366,24 @@ public final class StoreController implements Controller {
                 elected.controllerEpoch(),
                 elected.epochVersion());
         activeControllerId = id;
-        round = new ControllerTerm(outside, config, events, elected, this::resignFromRound);
+        term = new ControllerTerm(dependencies, config, events, elected, this::resignAndElect);
         active = true;
-        round.load();
+        term.load(standby.promote());
         if (suspended) {
-            round.suspend();
+            term.suspend();
         }
     }
 
     /** Called when the controller's znode was created, changed or deleted. Operators delete it to force an election. */
     private void onControllerChange() {
-        ControllerTerm current = round;
+        ControllerTerm current = term;
         if (current == null) {
-            elect();
+            if (standby.shouldYield()) {
+                activeControllerId = -1;
+                events.putLater(this::elect, YIELD_MS);
+            } else {
+                elect();
+            }
             return;
         }
         election.isStillOurs(watch())
@@ -363,21 +391,21 @@ public final class StoreController implements Controller {
                     if (thrown != null) {
                         watched = false;
                         events.putLater(this::onControllerChange, RETRY_MS);
-                    } else if (!ours && round == current) {
-                        resignFromRound(ControllerZNode.PATH + " is not this broker's any more");
+                    } else if (!ours && term == current) {
+                        resignAndElect(ControllerZNode.PATH + " is not this broker's any more");
                     }
                 }));
     }
 
-    private void resignFromRound(String reason) {
+    private void resignAndElect(String reason) {
         resign(reason);
         elect();
     }
 
     private void resign(String reason) {
         active = false;
-        ControllerTerm current = round;
-        round = null;
+        ControllerTerm current = term;
+        term = null;
         activeControllerId = -1;
         if (current != null) {
             current.end();
@@ -385,9 +413,9 @@ public final class StoreController implements Controller {
         }
     }
 
-    private void inRound(java.util.function.Consumer<ControllerTerm> work) {
-        if (round != null) {
-            work.accept(round);
+    private void inTerm(java.util.function.Consumer<ControllerTerm> work) {
+        if (term != null) {
+            work.accept(term);
         }
     }
 }

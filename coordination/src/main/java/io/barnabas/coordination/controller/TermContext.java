@@ -26,4 +26,7 @@ interface TermContext {
 
     /** An event to decide when those before it are done; on the controller's thread only. */
     void submit(ControllerEvent event);
+
+    /** Lets the term continue with work that waits for a condition; on the controller's thread only. */
+    void wake();
 }

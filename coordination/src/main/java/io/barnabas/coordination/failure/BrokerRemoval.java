@@ -102,7 +102,7 @@ final class BrokerRemoval {
         CompletableFuture<Node> epoch = Futures.orElse(store.get(ControllerEpochZNode.PATH), Code.NO_NODE, null);
         CompletableFuture<Node> controller = readController();
         CompletableFuture<List<String>> names = store.children(FailureDetectionZNode.PARENT);
-        CompletableFuture<List<BrokerRegistration>> brokers = ClusterView.liveBrokers(store, null);
+        CompletableFuture<List<BrokerRegistration>> brokers = ClusterView.liveBrokers(store);
         return Futures.all(List.of(epoch, controller, names, brokers)).thenApply(nothing -> {
             Situation situation = new Situation(
                     self, epochs(brokers.join()), controllerId(controller.join()), FailureMarks.parse(names.join()));

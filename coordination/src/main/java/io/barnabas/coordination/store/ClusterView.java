@@ -1,12 +1,10 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.controller.ReplicaPlacer.Candidate;
-import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerRegistration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /**
  * The part of the cluster's state that topic administration needs. It is read in two round trips.
@@ -25,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topics, Set<String> deleting) {
     public static CompletableFuture<ClusterView> read(MetadataStore store) {
-        CompletableFuture<List<BrokerRegistration>> brokers = liveBrokers(store, null);
+        CompletableFuture<List<BrokerRegistration>> brokers = liveBrokers(store);
         CompletableFuture<List<String>> topics = store.children(TopicZNode.PARENT);
         CompletableFuture<List<String>> deleting = store.children(DeleteTopicsZNode.PARENT);
         return Futures.all(List.of(brokers, topics, deleting))
@@ -33,20 +31,24 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
                         new ClusterView(brokers.join(), new HashSet<>(topics.join()), new HashSet<>(deleting.join())));
     }
 
-    /**
-     * The registered brokers with their epochs, without those that stop during the read. The watch fires when a broker
-     * is added, removed or changed.
-     */
-    public static CompletableFuture<List<BrokerRegistration>> liveBrokers(
-            MetadataStore store, MetadataStore.Watch watch) {
-        MetadataStore.Watch once = watch == null ? null : once(watch);
-        return store.children(BrokerIdZNode.PARENT, once).thenCompose(names -> {
-            List<CompletableFuture<Optional<BrokerRegistration>>> reads = new ArrayList<>();
-            brokerIds(names).forEach(id -> reads.add(broker(store, id, once)));
-            return Futures.all(reads)
-                    .thenApply(nothing ->
-                            reads.stream().flatMap(r -> r.join().stream()).toList());
-        });
+    /** The registered brokers with their epochs, without those that stop during the read or cannot be read. */
+    public static CompletableFuture<List<BrokerRegistration>> liveBrokers(MetadataStore store) {
+        return store.children(BrokerIdZNode.PARENT).thenCompose(names -> brokers(store, brokerIds(names)));
+    }
+
+    /** The registrations of these brokers, as far as they exist and can be read. */
+    public static CompletableFuture<List<BrokerRegistration>> brokers(MetadataStore store, Set<Integer> brokerIds) {
+        List<Integer> ids = List.copyOf(brokerIds);
+        return store.getAll(ids.stream().map(BrokerIdZNode::path).toList())
+                .thenApply(nodes -> IntStream.range(0, ids.size())
+                        .mapToObj(i -> nodes.get(i).flatMap(node -> decode(ids.get(i), node)))
+                        .flatMap(Optional::stream)
+                        .toList());
+    }
+
+    private static Optional<BrokerRegistration> decode(int id, MetadataStore.Node node) {
+        return Unreadable.skip(
+                () -> BrokerIdZNode.decode(id, node.data(), node.stat().czxid()));
     }
 
     /** Returns the broker ids in ascending order. Ignores names that are not numbers. */
@@ -59,28 +61,11 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
         return ids;
     }
 
-    /**
-     * One watch for all nodes that were read. A broker that leaves changes its own node and the parent. Reading again
-     * for both would double the number of watches every time.
-     */
-    private static MetadataStore.Watch once(MetadataStore.Watch watch) {
-        AtomicBoolean fired = new AtomicBoolean();
-        return path -> {
-            if (fired.compareAndSet(false, true)) {
-                watch.onChange(path);
-            }
-        };
-    }
-
     /** The registration of one broker; empty if there is none, or if it cannot be read. */
     public static CompletableFuture<Optional<BrokerRegistration>> broker(
             MetadataStore store, int id, MetadataStore.Watch watch) {
-        return Futures.orElse(
-                store.get(BrokerIdZNode.path(id), watch)
-                        .thenApply(node -> Unreadable.skip(() -> BrokerIdZNode.decode(
-                                id, node.data(), node.stat().czxid()))),
-                Code.NO_NODE,
-                Optional.empty());
+        return Futures.optional(store.get(BrokerIdZNode.path(id), watch))
+                .thenApply(found -> found.flatMap(node -> decode(id, node)));
     }
 
     public Collection<Candidate> candidates() {

@@ -30,7 +30,7 @@ final class Fields {
     }
 
     int integer(String name) {
-        return Math.toIntExact(number(name));
+        return integer(object.get(name), name);
     }
 
     int integer(String name, int absent) {
@@ -103,8 +103,16 @@ final class Fields {
             throw unreadable(name);
         }
         List<Integer> integers = new ArrayList<>(list.size());
-        list.forEach(element -> integers.add(Math.toIntExact(number(element, name))));
+        list.forEach(element -> integers.add(integer(element, name)));
         return integers;
+    }
+
+    private int integer(Object value, String name) {
+        long number = number(value, name);
+        if (number != (int) number) {
+            throw unreadable(name);
+        }
+        return (int) number;
     }
 
     private long number(Object value, String name) {

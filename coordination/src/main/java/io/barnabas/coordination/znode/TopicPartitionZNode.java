@@ -6,10 +6,15 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code /brokers/topics/T/partitions/N/state}: who leads a partition. Its version is the partition epoch. */
 public final class TopicPartitionZNode {
     private static final int VERSION = 1;
+    private static final Pattern STATE_PATH =
+            Pattern.compile(TopicZNode.PARENT + "/([^/]+)/partitions/(\\d{1,9})/state");
 
     private TopicPartitionZNode() {}
 
@@ -24,6 +29,14 @@ public final class TopicPartitionZNode {
 
     public static String statePath(TopicPartition partition) {
         return partitionPath(partition) + "/state";
+    }
+
+    /** The partition whose state has this path; empty for any other path. */
+    public static Optional<TopicPartition> ofStatePath(String path) {
+        Matcher state = STATE_PATH.matcher(path);
+        return state.matches()
+                ? Optional.of(new TopicPartition(state.group(1), Integer.parseInt(state.group(2))))
+                : Optional.empty();
     }
 
     public static byte[] encode(PartitionRegistration registration) {

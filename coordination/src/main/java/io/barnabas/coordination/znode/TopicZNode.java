@@ -2,6 +2,7 @@ package io.barnabas.coordination.znode;
 
 import io.barnabas.common.Json;
 import io.barnabas.common.Uuid;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.HashMap;
@@ -22,6 +23,12 @@ public final class TopicZNode {
 
     public static String path(String topic) {
         return PARENT + "/" + topic;
+    }
+
+    /** The topic that has this path; empty for any other path. */
+    public static Optional<String> ofPath(String path) {
+        boolean isChild = path.startsWith(PARENT + "/") && path.lastIndexOf('/') == PARENT.length();
+        return isChild ? Optional.of(path.substring(PARENT.length() + 1)) : Optional.empty();
     }
 
     public static byte[] encode(TopicAssignment topic) {
@@ -58,6 +65,9 @@ public final class TopicZNode {
                                 replicas,
                                 adding.getOrDefault(partition, List.of()),
                                 removing.getOrDefault(partition, List.of()))));
+        if (partitions.keySet().stream().anyMatch(index -> index < 0 || index > PartitionImage.MAX_INDEX)) {
+            throw new IllegalArgumentException(path(topic) + ": the number of a partition is out of range");
+        }
         Optional<Uuid> topicId =
                 fields.has("topic_id") ? Optional.of(Uuid.fromString(fields.text("topic_id"))) : Optional.empty();
         return new TopicAssignment(topic, topicId, partitions);

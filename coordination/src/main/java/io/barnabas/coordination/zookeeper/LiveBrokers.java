@@ -23,7 +23,7 @@ public final class LiveBrokers {
         ZooKeeperConfig config = new ZooKeeperConfig(connect, timeoutMs, timeoutMs, false, Map.of());
         List<BrokerRegistration> brokers;
         try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {
-            brokers = store.await(ClusterView.liveBrokers(store, null));
+            brokers = store.await(ClusterView.liveBrokers(store));
         } catch (MetadataStoreException e) {
             throw new CoordinationException(
                     e.code() == MetadataStoreException.Code.NO_NODE

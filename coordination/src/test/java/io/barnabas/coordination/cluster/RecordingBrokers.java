@@ -14,6 +14,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.PartitionAndReplica;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,8 @@ final class RecordingBrokers implements BrokerChannel {
     }
 
     @Override
-    public void send(int brokerId, ApiMessage request, short version, Consumer<ApiMessage> onResponse) {
+    public void send(int brokerId, ApiMessage message, short version, Consumer<ApiMessage> onResponse) {
+        ApiMessage request = message instanceof EncodedUpdateMetadata encoded ? encoded.decode() : message;
         Error error = nextError.getAndSet(null);
         if (error != null) {
             throw error;

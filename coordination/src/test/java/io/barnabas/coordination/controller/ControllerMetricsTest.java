@@ -16,9 +16,11 @@ import io.barnabas.controller.ControllerRecord;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.controller.KafkaController;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.ReplicaAssignment;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -110,8 +112,10 @@ class ControllerMetricsTest {
         // Given
         KafkaController kafka = new KafkaController(1, "PLAINTEXT", InterBrokerProtocol.parse("3.9-IV0"), true);
         LeaderAndIsr before = new LeaderAndIsr(LeaderAndIsr.NO_LEADER, List.of(1));
-        kafka.replay(new ControllerRecord.StateLoaded(new ClusterState(
-                7, List.of(), List.of(), Map.of(T0, new PartitionRegistration(before, 7)), Set.of(), Map.of(), true)));
+        MetadataDelta known = new MetadataDelta(MetadataImage.EMPTY);
+        known.setAssignment(T0.topic(), T0.partition(), ReplicaAssignment.of(List.of(1, 2)));
+        known.setRegistration(T0, new PartitionRegistration(before, 7), 1);
+        kafka.replay(new ControllerRecord.StateLoaded(new ClusterState(7, known.apply(), Set.of(), Set.of(), true)));
 
         // When
         for (LeaderAndIsr next : List.of(

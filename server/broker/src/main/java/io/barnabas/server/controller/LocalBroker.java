@@ -7,6 +7,7 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -81,6 +82,9 @@ public final class LocalBroker {
     private ApiMessage carryOut(ApiMessage request, short version) {
         if (request instanceof LeaderAndIsrRequestData leaderAndIsr) {
             return replicaManager.becomeLeaderOrFollower(leaderAndIsr, version);
+        }
+        if (request instanceof EncodedUpdateMetadata encoded) {
+            return replicaManager.updateMetadata(encoded.decode());
         }
         if (request instanceof UpdateMetadataRequestData updateMetadata) {
             return replicaManager.updateMetadata(updateMetadata);

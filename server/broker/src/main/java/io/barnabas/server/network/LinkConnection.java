@@ -13,12 +13,17 @@ import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.protocol.ResponseHeader;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.LinkException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.stream.ChunkedStream;
+import io.netty.handler.stream.ChunkedWriteHandler;
+import java.io.ByteArrayInputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,6 +45,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
 
     private static final int LENGTH_BYTES = 4;
     private static final int FIRST_BYTES = 256;
+    private static final int CHUNK_BYTES = 64 << 10;
     private static final Runnable NOTHING = () -> {};
 
     private final NettyBrokerLink link;
@@ -109,7 +115,11 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
 
     private void write(PendingRequest request) {
         RequestHeader header = request.header(nextCorrelationId, link.clientId());
-        ByteBuf frame = encode(header, request.message());
+        byte[] shared =
+                request.message() instanceof EncodedUpdateMetadata metadata && metadata.shared().length > CHUNK_BYTES
+                        ? metadata.shared()
+                        : null;
+        ByteBuf frame = encode(header, request.message(), shared);
         if (frame == null) {
             link.onAnswered();
             request.fail(new LinkException(
@@ -117,10 +127,22 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         nextCorrelationId = nextCorrelationId == Integer.MAX_VALUE ? 0 : nextCorrelationId + 1;
-        guessBytes = Math.max(FIRST_BYTES, frame.readableBytes());
+        guessBytes = Math.max(FIRST_BYTES, Math.min(frame.readableBytes(), CHUNK_BYTES));
         inFlight.add(request);
         unflushed = true;
         channel.write(frame, channel.voidPromise());
+        if (shared != null) {
+            writeInChunks(shared);
+        }
+    }
+
+    /** Copies the bytes only as fast as the socket takes them. A copy for each of 200 brokers would exhaust direct memory. */
+    private void writeInChunks(byte[] bytes) {
+        if (channel.pipeline().get(ChunkedWriteHandler.class) == null) {
+            channel.pipeline().addBefore(channel.pipeline().context(this).name(), null, new ChunkedWriteHandler());
+        }
+        channel.writeAndFlush(new ChunkedStream(new ByteArrayInputStream(bytes), CHUNK_BYTES))
+                .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     void maybeFlush() {
@@ -130,14 +152,20 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private ByteBuf encode(RequestHeader header, ApiMessage body) {
+    /** @param shared the end of the body if it is written separately, else null */
+    private ByteBuf encode(RequestHeader header, ApiMessage body, byte[] shared) {
         ByteBuf frame = channel.alloc().ioBuffer(guessBytes);
         try {
             frame.writeInt(0);
             MessageWriter writer = new MessageWriter(frame);
             header.write(writer);
-            body.write(writer, header.apiVersion());
-            frame.setInt(frame.readerIndex(), frame.readableBytes() - LENGTH_BYTES);
+            if (shared == null) {
+                body.write(writer, header.apiVersion());
+            } else {
+                frame.writeBytes(((EncodedUpdateMetadata) body).head());
+            }
+            int restBytes = shared == null ? 0 : shared.length;
+            frame.setInt(frame.readerIndex(), frame.readableBytes() - LENGTH_BYTES + restBytes);
             return frame;
         } catch (RuntimeException | Error e) {
             NettyBrokerLink.LOG.error(

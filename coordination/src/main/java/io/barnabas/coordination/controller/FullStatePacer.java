@@ -1,0 +1,108 @@
+package io.barnabas.coordination.controller;
+
+import io.barnabas.controller.ControllerContext;
+import io.barnabas.controller.ControllerEffect.SendRequest;
+import io.barnabas.controller.FullStates;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntConsumer;
+
+/**
+ * Decides when brokers get the full state, which takes 10 MB at 200,000 partitions. They get it in waves. Each wave is
+ * built from the state of its moment and encoded once.
+ *
+ * <p>Brokers from which something is held back go first, and wait only for memory. The others also wait until all
+ * requests are answered, so that they do not delay new leaders.
+ */
+final class FullStatePacer {
+    /** No wave begins while the unanswered metadata takes this much heap. */
+    static final long MAX_UNANSWERED_BYTES = 64 << 20;
+    /** A broker that does not answer delays a wave for this long. */
+    static final long MAX_WAIT_MS = 1_000;
+    /** A broker that has not answered for this long, while the memory was used up, is treated as offline. */
+    static final long STALLED_MS = 60_000;
+
+    private static final int WAVES = 8;
+    private static final int MIN_WAVE_SIZE = 2;
+
+    private final TermContext term;
+    private final UnansweredRequests unanswered;
+    private final IntConsumer onStalled;
+    private int waves;
+    private int timedWave = -1;
+    private boolean waitedEnough;
+    private boolean watchingStalls;
+
+    /** @param onStalled gets the id of a broker whose requests must be dropped to free memory */
+    FullStatePacer(TermContext term, UnansweredRequests unanswered, IntConsumer onStalled) {
+        this.term = term;
+        this.unanswered = unanswered;
+        this.onStalled = onStalled;
+    }
+
+    /** The brokers that get the full state now. Call between two events, and after each answer. */
+    Set<Integer> nextWave(ControllerContext context) {
+        if (unanswered.bytes() >= MAX_UNANSWERED_BYTES) {
+            watchStalls();
+            return Set.of();
+        }
+        FullStates brokers = context.fullStates();
+        if (brokers.waiting().isEmpty()) {
+            return Set.of();
+        }
+        Set<Integer> due = brokers.urgent();
+        if (due.isEmpty() && isQuiet()) {
+            due = brokers.waiting();
+        }
+        Set<Integer> wave = new TreeSet<>();
+        due.stream()
+                .limit(Math.max(
+                        MIN_WAVE_SIZE, context.liveOrShuttingDownBrokers().size() / WAVES))
+                .forEach(wave::add);
+        if (!wave.isEmpty()) {
+            waves++;
+            waitedEnough = false;
+        }
+        return wave;
+    }
+
+    /** Whether all requests are answered, or the wait for that has ended. Otherwise the term is woken when it ends. */
+    boolean isQuiet() {
+        if (unanswered.isEmpty() || waitedEnough) {
+            return true;
+        }
+        int wave = waves;
+        if (timedWave != wave) {
+            timedWave = wave;
+            term.executeLater(
+                    () -> {
+                        waitedEnough |= wave == waves;
+                        term.wake();
+                    },
+                    MAX_WAIT_MS);
+        }
+        return false;
+    }
+
+    private void watchStalls() {
+        if (watchingStalls) {
+            return;
+        }
+        watchingStalls = true;
+        Set<SendRequest> before = Collections.newSetFromMap(new IdentityHashMap<>());
+        before.addAll(unanswered.oldest());
+        term.executeLater(
+                () -> {
+                    watchingStalls = false;
+                    if (unanswered.bytes() >= MAX_UNANSWERED_BYTES) {
+                        unanswered.oldest().stream()
+                                .filter(before::contains)
+                                .forEach(request -> onStalled.accept(request.brokerId()));
+                    }
+                    term.wake();
+                },
+                STALLED_MS);
+    }
+}

@@ -1,0 +1,71 @@
+package io.barnabas.coordination.controller;
+
+import io.barnabas.controller.ControllerEffect.SendRequest;
+import io.barnabas.metadata.EncodedUpdateMetadata;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The controller's requests that wait in the queues of the brokers, and the heap that their metadata takes. */
+final class UnansweredRequests {
+    private final Map<Integer, Deque<SendRequest>> byBroker = new TreeMap<>();
+    /** Brokers share the encoded metadata, so it counts once. */
+    private final Map<byte[], Integer> references = new IdentityHashMap<>();
+
+    private long bytes;
+
+    void onSent(SendRequest request) {
+        byBroker.computeIfAbsent(request.brokerId(), id -> new ArrayDeque<>()).add(request);
+        if (request.request() instanceof EncodedUpdateMetadata metadata
+                && references.merge(metadata.shared(), 1, Integer::sum) == 1) {
+            bytes += metadata.shared().length;
+        }
+    }
+
+    /** A broker answers in order, so its earlier requests are done too. */
+    void onAnswered(SendRequest request) {
+        Deque<SendRequest> queue = byBroker.get(request.brokerId());
+        if (queue == null || !queue.stream().anyMatch(sent -> sent == request)) {
+            // The broker was removed meanwhile.
+            return;
+        }
+        SendRequest oldest;
+        do {
+            oldest = queue.remove();
+            release(oldest);
+        } while (oldest != request);
+        if (queue.isEmpty()) {
+            byBroker.remove(request.brokerId());
+        }
+    }
+
+    void onBrokerRemoved(int brokerId) {
+        Deque<SendRequest> queue = byBroker.remove(brokerId);
+        if (queue != null) {
+            queue.forEach(this::release);
+        }
+    }
+
+    private void release(SendRequest request) {
+        if (request.request() instanceof EncodedUpdateMetadata metadata
+                && references.compute(metadata.shared(), (shared, count) -> count == 1 ? null : count - 1) == null) {
+            bytes -= metadata.shared().length;
+        }
+    }
+
+    boolean isEmpty() {
+        return byBroker.isEmpty();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The request that each broker should answer next. */
+    List<SendRequest> oldest() {
+        return byBroker.values().stream().map(Deque::element).toList();
+    }
+}
