@@ -76,7 +76,7 @@ final class Faults {
 
     private void strike() {
         SimBroker broker = brokers.get(random.nextInt(brokers.size()));
-        switch (random.nextInt(18)) {
+        switch (random.nextInt(19)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -92,6 +92,7 @@ final class Faults {
                 session(broker, "loses replies", () -> broker.session().store().loseReplies(1 + random.nextInt(2)));
             case 15 -> breakAppends(broker);
             case 16 -> slowDisk(broker);
+            case 17 -> ApacheController.takeOver(cluster.zooKeeper().server(), queue);
             default -> other(broker);
         }
     }

@@ -1,13 +1,22 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * After the faults have ended, the cluster must recover soon. All partitions have leaders and all replicas in sync, no
+ * After the faults have ended, the cluster must recover soon. All partitions have leaders and all replicas in sync, every
+ * broker knows that, no
  * deletion or reassignment is incomplete, every producer has its acknowledgements, every transaction has ended, and
  * everything is read.
  */
@@ -37,6 +46,9 @@ final class Liveness {
         }
         Histories histories = cluster.histories();
         missing.addAll(histories.notWhole());
+        if (missing.isEmpty()) {
+            cluster.brokers().forEach(broker -> compareMetadata(broker, missing));
+        }
         if (first && !missing.isEmpty()) {
             return missing;
         }
@@ -45,5 +57,25 @@ final class Liveness {
             missing.addAll(cast.states());
         }
         return missing;
+    }
+
+    private void compareMetadata(SimBroker broker, List<String> missing) {
+        MetadataImage image = broker.broker().metadataCache().image();
+        Map<String, TopicAssignment> topics = cluster.histories().topics();
+        if (!topics.keySet().equals(Set.copyOf(image.topicNames()))) {
+            missing.add("broker " + broker.id() + " knows the topics " + image.topicNames());
+            return;
+        }
+        topics.forEach((name, topic) -> topic.partitions().forEach((index, assignment) -> {
+            TopicPartition partition = new TopicPartition(name, index);
+            Node node = cluster.zooKeeper().server().peek(TopicPartitionZNode.statePath(partition));
+            PartitionImage known = image.partition(partition);
+            if (known == null
+                    || !known.replicas().equals(assignment.replicas())
+                    || known.registration().leaderAndIsr().partitionEpoch()
+                            != node.stat().version()) {
+                missing.add("broker " + broker.id() + " knows " + partition + " as " + known);
+            }
+        }));
     }
 }

@@ -92,6 +92,18 @@ class MutationsTest {
                         (path, data) -> data)));
     }
 
+    @Test
+    void shouldNoticeAStandbyThatMissesAChange() {
+        expect(
+                "StandbysKnowTheStore",
+                store(store -> new BrokenStore(
+                        store,
+                        writes -> writes,
+                        (path, data) -> data,
+                        path -> false,
+                        path -> path.endsWith("/1/state"))));
+    }
+
     private static Write maybeGoBack(Write write) {
         return write instanceof Write.SetData set && set.path().endsWith("/state") ? goBack(set) : write;
     }

@@ -10,6 +10,7 @@ import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationThreads;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.cluster.StoreClusterCoordination;
+import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.Broker;
@@ -65,6 +66,7 @@ public final class SimBroker {
     private SimDiskThreads diskThreads;
     private Broker broker;
     private StoreClusterCoordination coordination;
+    private SimExecutor controllerThread;
     private boolean serving;
     /** Connections from before the registration. */
     private final List<ServerEnd> early = new ArrayList<>();
@@ -140,6 +142,16 @@ public final class SimBroker {
         return broker;
     }
 
+    /** The controller of the present process, active or not; null before the registration. */
+    public StoreController controller() {
+        return coordination.controller();
+    }
+
+    /** Whether no notification of ZooKeeper is on its way to the controller's thread, or waits there. */
+    public boolean hasHeardEverything() {
+        return session.store().isUpToDate() && controllerThread.isIdle();
+    }
+
     public boolean isAlive() {
         return process != null && process.isAlive();
     }
@@ -164,7 +176,13 @@ public final class SimBroker {
         session = zooKeeper.connect(process);
         diskThreads = new SimDiskThreads(thread("log-writer"));
         logs = new SimLogs(disk, diskThreads, time, log -> hooks.log(id, log));
-        CoordinationThreads threads = this::thread;
+        CoordinationThreads threads = name -> {
+            SimExecutor thread = thread(name);
+            if (name.startsWith("controller-event-thread")) {
+                controllerThread = thread;
+            }
+            return thread;
+        };
         CoordinationEnvironment environment = new CoordinationEnvironment(
                 time, bound -> queue.random().nextInt(bound), this::uuid, probe(), disk, threads);
         coordination = new StoreClusterCoordination(

@@ -20,6 +20,7 @@ public final class Checker {
     private final List<Invariant> invariants;
     private final CommittedNeverChanges committedNeverChanges;
     private final CompactedKeepsTheNewest compacted;
+    private final StandbysKnowTheStore standbys;
     private final Map<Partition, Seen> seen = new IdentityHashMap<>();
 
     /** A replica as it was after the last event of its broker. */
@@ -46,6 +47,8 @@ public final class Checker {
                 new ControllersAreFenced(histories)));
         this.compacted = new CompactedKeepsTheNewest(histories, queue::nowMs);
         invariants.add(compacted);
+        this.standbys = new StandbysKnowTheStore(histories);
+        invariants.add(standbys);
         invariants.addAll(transactions.invariants());
         histories.store().observe(this::onWrites);
     }
@@ -78,6 +81,7 @@ public final class Checker {
     /** A process of this broker has just done something. */
     public void onStep(SimBroker broker) {
         broker.broker().replicaManager().forEachPartition(partition -> look(broker, partition));
+        standbys.onStep(broker);
     }
 
     /** A broker has compacted a log. */

@@ -20,6 +20,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     private final SimProcess process;
     private final String name;
     private long lastNs;
+    private int queued;
     private boolean shutdown;
 
     public SimExecutor(EventQueue queue, SimProcess process, String name) {
@@ -34,7 +35,16 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
             throw new RejectedExecutionException(process + "'s " + name + " has ended");
         }
         lastNs = Math.max(lastNs + 1, queue.nowNs() + queue.random().nextInt(MAX_DELAY_NS));
-        queue.at(process, lastNs, name, () -> run(task));
+        queued++;
+        queue.at(process, lastNs, name, () -> {
+            queued--;
+            run(task);
+        });
+    }
+
+    /** Whether no task waits, apart from timers. */
+    public boolean isIdle() {
+        return queued == 0;
     }
 
     private void run(Runnable task) {
