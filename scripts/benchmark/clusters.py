@@ -7,7 +7,7 @@ import subprocess
 import time
 
 import loads
-from servers import REPO, Apache, Barnabas, wait_for
+from servers import REPO, wait_for
 
 SIZE = 3
 SETTINGS = ("default.replication.factor=3\nmin.insync.replicas=2\noffsets.topic.replication.factor=3\n"
@@ -23,7 +23,7 @@ class Cluster:
         self.zookeeper = zookeeper
         self.client_settings = {}
         self.work = work
-        self.members = {number: make(f"{name}-{number}") for number in range(1, SIZE + 1)}
+        self.members = {number: make(f"{name}-{number}", work) for number in range(1, SIZE + 1)}
         for number, member in self.members.items():
             member.write_properties(zookeeper, chroot=f"{name}-cluster", extra=f"broker.id={number}\n{SETTINGS}")
 
@@ -92,11 +92,9 @@ class Cluster:
 
 
 class ClusterBench:
-    def __init__(self, bench, work, libs, zookeeper):
+    def __init__(self, bench, work, zookeeper):
         self.bench = bench
-        self.clusters = [
-            Cluster("barnabas", work / "clusters", lambda name: Barnabas(name, work / "clusters"), zookeeper),
-            Cluster("apache", work / "clusters", lambda name: Apache(name, work / "clusters", libs), zookeeper)]
+        self.clusters = [Cluster(name, work / "clusters", make, zookeeper) for name, make in bench.makers.items()]
 
     def stop(self):
         for cluster in self.clusters:
@@ -126,7 +124,7 @@ class ClusterBench:
     def first_minute(self, cluster):
         """Brokers that have just started, with a moderate load: what the JVM's compilers take is part of it."""
         cluster.create("first-minute", "--replica-assignment", ASSIGNMENT)
-        with loads.WarmProducer(self.loader()) as producer:
+        with loads.WarmProducer(self.bench.loader) as producer:
             producer.latency(cluster, "first-minute", "all", 1024, rate=2000, seconds=55)
         self.bench.record(cluster, {"3 brokers, RF=3: CPU s of all brokers in their first minute, at 2000 records/s":
                                     cluster.cpu_seconds()})
@@ -136,7 +134,7 @@ class ClusterBench:
         label = "3 brokers, RF=3: first records of a new topic"
 
         def load(cluster, number):
-            micros, _ = loads.source(cluster, self.loader(), "FirstRecords.java", f"first-records-{number}", 20)
+            micros, _ = loads.source(cluster, self.bench.loader, "FirstRecords.java", f"first-records-{number}", 20)
             return {f"{label}, median ms": micros[0] / 1000, f"{label}, slowest ms": micros[1] / 1000}
 
         self.rounds(load, min(self.bench.options.rounds, 2))
@@ -149,17 +147,14 @@ class ClusterBench:
             records = megabytes * 1_000_000 // size
             self.bench.note(f"replicated: produce acks=all {size} B, {records} records a round")
             self.rounds(lambda cluster, _, s=size, n=records: renamed(
-                loads.produce(cluster, self.loader(), "replicated", "all", s, n)), rounds, warm_up=1)
-        with loads.WarmProducer(self.loader()) as producer:
+                loads.produce(cluster, self.bench.loader, "replicated", "all", s, n)), rounds, warm_up=1)
+        with loads.WarmProducer(self.bench.loader) as producer:
             self.bench.note("replicated: warm producer")
             self.rounds(lambda cluster, _: renamed(producer.produce(cluster, "replicated", 1024, 400_000)), rounds,
                         producer.WARM_UP_ROUNDS)
             self.bench.note("replicated: latency, 2000 records/s")
             self.rounds(lambda cluster, _: renamed(producer.latency(cluster, "replicated", "all", 1024, rate=2000, seconds=10)),
                         rounds, producer.WARM_UP_ROUNDS)
-
-    def loader(self):
-        return self.clusters[1].members[1]
 
     def failover(self):
         rounds = min(self.bench.options.rounds, 2)
@@ -174,7 +169,7 @@ class ClusterBench:
         leaders = cluster.leaders("failover")
         partition, victim = next((partition, leader) for partition, leader in sorted(leaders.items())
                                  if (leader == controller) == (whom != "a leader"))
-        loader = self.loader()
+        loader = self.bench.loader
         # While the leader is away, Apache's client says so every time it knocks.
         complaints = (cluster.work / "failover-producer.log").open("a")
         producer = subprocess.Popen(

@@ -20,10 +20,18 @@ APACHE_JVM = ("-server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOc
               "-Dcom.sun.management.jmxremote.ssl=false").split()
 
 
+given_ports = set()
+
+
 def free_port():
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return s.getsockname()[1]
+    """Never the same one twice, because its server may start much later."""
+    while True:
+        with socket.socket() as s:
+            s.bind(("127.0.0.1", 0))
+            port = s.getsockname()[1]
+        if port not in given_ports:
+            given_ports.add(port)
+            return port
 
 
 def answers(port):
@@ -108,11 +116,27 @@ class Process:
         self.log.close()
 
 
+class ZooKeeper(Process):
+    """The server of a built checkout, with its shipped heap."""
+
+    def __init__(self, work, home=REPO):
+        work.mkdir(parents=True, exist_ok=True)
+        self.port = free_port()
+        (work / "zookeeper.properties").write_text(
+            f"dataDir={work}/zookeeper\nclientPort={self.port}\nmaxClientCnxns=0\nadmin.enableServer=false\n")
+        super().__init__([home / "bin/zookeeper-server-start.sh", work / "zookeeper.properties"], work / "zookeeper.log",
+                         {"LOG_DIR": str(work / "logs")})
+
+    def await_answer(self):
+        wait_for(lambda: listens(self.port), self, "ZooKeeper")
+
+
 class Product:
     """What differs between the two: command lines. Everything measured is measured alike."""
 
-    def __init__(self, name, work):
+    def __init__(self, name, work, home=REPO):
         self.name = name
+        self.home = home
         self.work = work / name
         self.work.mkdir(parents=True)
         self.port = free_port()
@@ -122,9 +146,11 @@ class Product:
         self.optional_jars = []
 
     def write_properties(self, zookeeper, chroot=None, extra=""):
-        shipped = (REPO / "config" / "server.properties").read_text()
+        shipped = (self.home / "config" / "server.properties").read_text()
         (self.work / "server.properties").write_text(
             shipped + f"\nlisteners=PLAINTEXT://127.0.0.1:{self.port}\nlog.dirs={self.work}/data\n"
+                      # With the shipped port, only the first broker of a run would have a console.
+                      f"barnabas.http.listener=127.0.0.1:{free_port()}\n"
                       f"zookeeper.connect=127.0.0.1:{zookeeper}/{chroot or self.name}\n{extra}")
 
     @property
@@ -160,10 +186,10 @@ class Product:
 
 class Barnabas(Product):
     def broker_command(self):
-        return [REPO / "bin/kafka-server-start.sh", self.work / "server.properties"]
+        return [self.home / "bin/kafka-server-start.sh", self.work / "server.properties"]
 
     def tool_command(self, script, _main_class):
-        return [REPO / f"bin/{script}.sh"]
+        return [self.home / f"bin/{script}.sh"]
 
 
 class Apache(Product):
