@@ -15,7 +15,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Apache's producer in a JVM that lives through all rounds. Each input line is a round, with tabs between
  * {@code TOPIC RECORD_BYTES RECORDS RECORDS_PER_SECOND key=value...}. With a rate of 0, it sends as fast as it can, and
  * answers with the time until all records were acknowledged. With another rate, it answers with the median and the 99th
- * percentile of the latencies. All times are in microseconds.
+ * percentile of the latencies. All times are in microseconds. With a rate of -1, it sends one record at a time for
+ * {@code RECORDS} seconds, and answers with their number.
  *
  * <p>A new JVM compiles the producer for about 15 seconds. On a small machine that takes more CPU time than the broker
  * needs, and it decides both the throughput and the 99th percentile. kafka-producer-perf-test also draws a random number
@@ -53,8 +54,21 @@ public final class WarmProducer {
             WarmProducer load = new WarmProducer(producer, words[0], Integer.parseInt(words[1]));
             // The first record waits for the connection and the producer id.
             load.sendAtOnce(1);
-            return perSecond == 0 ? load.sendAtOnce(records) : load.sendAtRate(records, perSecond);
+            return switch (perSecond) {
+                case -1 -> load.sendOneByOne(records);
+                case 0 -> load.sendAtOnce(records);
+                default -> load.sendAtRate(records, perSecond);
+            };
         }
+    }
+
+    /** At a fixed rate, a slow broker would get several records in a batch, which would hide the cost of a request. */
+    private String sendOneByOne(int seconds) {
+        int records = 1;
+        for (long start = System.nanoTime(); System.nanoTime() - start < seconds * 1_000_000_000L; records++) {
+            sendAtOnce(1);
+        }
+        return String.valueOf(records);
     }
 
     private String sendAtOnce(int records) {

@@ -110,6 +110,12 @@ class WarmProducer:
         return {f"{label}, broker CPU s per GB": cpu / (records * size / GB),
                 f"{label}, records per second": records / (micros / 1e6)}
 
+    def one_by_one(self, product, topic, seconds):
+        """Small records with acks=all, each after the last one's acknowledgement. Returns their number, and the CPU ms for each."""
+        before = product.broker.cpu_seconds()
+        records = self.process.ask("\t".join([topic, "100", str(seconds), "-1", *producer_settings(product, "all", linger_ms=0)]))
+        return int(records), (product.broker.cpu_seconds() - before) * 1000 / int(records)
+
     def latency(self, product, topic, acks, size, rate, seconds):
         """Records at a fixed rate, each batch sent at once."""
         records = rate * seconds

@@ -98,8 +98,7 @@ class RecoveryBench:
                      "buffer.memory=67108864"])
 
     def kill(self, product):
-        product.broker.popen.kill()
-        product.broker.popen.wait()
+        product.broker.kill()
         product.stop()
 
     def await_gone(self, product):

@@ -1,6 +1,7 @@
 """The two products under test: how each is started with its shipped settings, watched and stopped."""
 
 import os
+import re
 import select
 import shutil
 import signal
@@ -105,6 +106,16 @@ class Process:
                 return int(line.split()[1]) / 1024
         return 0.0
 
+    def live_heap_mib(self):
+        """The histogram needs a full collection, with every collector. Its last line has the total."""
+        histogram = subprocess.run(["jcmd", str(self.popen.pid), "GC.class_histogram"], capture_output=True, text=True,
+                                   check=True, timeout=120).stdout
+        return int(histogram.split()[-1]) / 2**20
+
+    def kill(self):
+        self.popen.kill()
+        self.popen.wait()
+
     def stop(self):
         if self.popen.poll() is None:
             self.popen.send_signal(signal.SIGTERM)
@@ -129,6 +140,12 @@ class ZooKeeper(Process):
 
     def await_answer(self):
         wait_for(lambda: listens(self.port), self, "ZooKeeper")
+
+    def requests(self):
+        """All that it has received, with pings. A multi-operation is one request."""
+        with socket.create_connection(("127.0.0.1", self.port), timeout=60) as s:
+            s.sendall(b"srvr")
+            return int(re.search(r"Received: (\d+)", s.makefile().read()).group(1))
 
 
 class Product:
