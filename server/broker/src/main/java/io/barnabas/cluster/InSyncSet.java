@@ -42,10 +42,10 @@ public final class InSyncSet {
         }
         PartitionLog log = partition.log();
         if (!agrees(log, fetch)) {
-            follower.transitionTo(follower.progress().onDisagreement());
+            follower.onDisagreement();
             return FetchOutcome.IGNORED;
         }
-        follower.transitionTo(follower.progress().onFetch(fetch, partition.nowMs(), log.logEndOffset()));
+        follower.onFetch(fetch, partition.nowMs(), log.logEndOffset());
         return partition.maybeAdvanceHighWatermark(leader) ? FetchOutcome.HIGH_WATERMARK_MOVED : FetchOutcome.NOTED;
     }
 
@@ -81,6 +81,36 @@ public final class InSyncSet {
                 && known.brokerEpoch() == fetch.replicaEpoch()
                 && known.lastFetchLeaderEndOffset() == partition.log().logEndOffset()
                 && partition.nowMs() - known.lastFetchTimeMs() < resolutionMs;
+    }
+
+    /**
+     * Returns the follower if it is in sync, fetches from the log end, and that position is recorded. Else null. The
+     * same fetch would only change its times, which do not matter until the log grows. They must then be updated with
+     * {@link Replica#onIdleUntil}. Thread-safe.
+     *
+     * @param followerStartOffset the follower's log start offset
+     */
+    public Replica idleFollower(ReadPosition fetch, long followerStartOffset) {
+        if (!(partition.state() instanceof Leader leader) || !leader.isInSync(fetch.replicaId())) {
+            return null;
+        }
+        Replica follower = leader.follower(fetch.replicaId());
+        if (follower == null) {
+            return null;
+        }
+        Replica.Progress known = follower.progress();
+        long end = partition.log().logEndOffset();
+        boolean isIdle = fetch.fetchOffset() == end
+                && known.logEndOffset() == end
+                && known.logStartOffset() == followerStartOffset
+                && known.brokerEpoch() >= fetch.replicaEpoch();
+        return isIdle ? follower : null;
+    }
+
+    /** The progress of the follower on that broker, or null if there is none. */
+    public Replica.Progress progressOf(int brokerId) {
+        Replica follower = partition.state() instanceof Leader leader ? leader.follower(brokerId) : null;
+        return follower == null ? null : follower.progress();
     }
 
     /** Whether this broker leads with fewer in-sync replicas than min.insync.replicas. Thread-safe. */

@@ -54,6 +54,13 @@ public final class Replica {
                     logStartOffset, -1, lastFetchLeaderEndOffset, lastFetchTimeMs, lastCaughtUpTimeMs, brokerEpoch);
         }
 
+        /** Whether the earlier position was known, and this one is not behind it. */
+        public boolean continues(Progress earlier) {
+            return earlier.logEndOffset >= 0
+                    && logEndOffset >= earlier.logEndOffset
+                    && logStartOffset >= earlier.logStartOffset;
+        }
+
         /** Whether a fetch with this broker epoch was sent before the follower registered again. */
         boolean isNewerThan(long fetchBrokerEpoch) {
             return fetchBrokerEpoch != -1 && fetchBrokerEpoch < brokerEpoch;
@@ -76,9 +83,31 @@ public final class Replica {
         return progress;
     }
 
-    /** Called by the partition's one writer only. */
-    void transitionTo(Progress next) {
-        progress = next;
+    synchronized void onFetch(FollowerFetch fetch, long nowMs, long leaderEndOffset) {
+        progress = progress.onFetch(fetch, nowMs, leaderEndOffset);
+    }
+
+    synchronized void onDisagreement() {
+        progress = progress.onDisagreement();
+    }
+
+    /**
+     * Makes up for the fetches that did not visit an {@link InSyncSet#idleFollower idle follower}. Thread-safe.
+     *
+     * @param lastFetchMs the last of them. The follower was at the leader's log end until then
+     * @param fetchBrokerEpoch the registration under which they were sent
+     */
+    public synchronized void onIdleUntil(long lastFetchMs, long fetchBrokerEpoch) {
+        Progress known = progress;
+        if (!known.isNewerThan(fetchBrokerEpoch)) {
+            progress = new Progress(
+                    known.logStartOffset,
+                    known.logEndOffset,
+                    known.lastFetchLeaderEndOffset,
+                    Math.max(known.lastFetchTimeMs, lastFetchMs),
+                    Math.max(known.lastCaughtUpTimeMs, lastFetchMs),
+                    known.brokerEpoch);
+        }
     }
 
     /** The broker and its log end offset, for logs. */

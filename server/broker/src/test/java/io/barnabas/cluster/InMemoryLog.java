@@ -39,6 +39,8 @@ public final class InMemoryLog extends FakePartitionLog {
     private volatile Error nextError;
     private volatile ApiException readFailure;
     private volatile int reads;
+    private int visits;
+    private Runnable retentionListener = () -> {};
     private volatile int groups;
     private volatile AppendContext lastContext;
     private ProducerStateManager producers;
@@ -73,6 +75,22 @@ public final class InMemoryLog extends FakePartitionLog {
     /** How often the log was read. */
     public int reads() {
         return reads;
+    }
+
+    /** How often the log start offset was asked for, which every visit of a fetch does. */
+    public int visits() {
+        return visits;
+    }
+
+    /** Moves the log start offset like retention. */
+    public void expireBelow(long offset) {
+        maybeIncrementLogStartOffset(offset);
+        retentionListener.run();
+    }
+
+    @Override
+    public void setRetentionListener(Runnable listener) {
+        retentionListener = listener;
     }
 
     /** Every append fails with this from now on; null for none. */
@@ -207,6 +225,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public long logStartOffset() {
+        visits++;
         return logStartOffset;
     }
 

@@ -17,6 +17,7 @@ public final class Acls {
     public static final Acls EMPTY = new Acls(new EnumMap<>(ResourceType.class));
 
     private final Map<ResourceType, TypeAcls> byType;
+    private final Object version = new Object();
 
     private Acls(Map<ResourceType, TypeAcls> byType) {
         this.byType = byType;
@@ -42,6 +43,11 @@ public final class Acls {
         Map<ResourceType, TypeAcls> changed = new EnumMap<>(byType);
         changesByType.forEach((type, ofType) -> changed.put(type, ofType(type).with(ofType)));
         return new Acls(changed);
+    }
+
+    /** Identifies this set, without keeping its memory in use. */
+    public Object version() {
+        return version;
     }
 
     private TypeAcls ofType(ResourceType type) {

@@ -229,7 +229,12 @@ final class FollowedPartition implements Runnable {
             failure = Failures.triage(e);
         } finally {
             answer = null;
+            long startBefore = logStartOffset;
             readPosition();
+            if (current != Task.APPEND || failure != null || logStartOffset != startBefore) {
+                // Consumers may read from this replica, whose log may have lost records at either end.
+                owned.onFetchChange();
+            }
             if (current == Task.BEGIN) {
                 fetcher.add(this);
             } else {

@@ -20,20 +20,24 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
+import io.barnabas.server.fetch.FetchContext;
+import io.barnabas.server.fetch.FetchSession;
+import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.replica.ClientMetadata;
-import io.barnabas.server.replica.FetchContext;
 import io.barnabas.server.replica.FetchOperation;
 import io.barnabas.server.replica.FetchParams;
 import io.barnabas.server.replica.FetchPartition;
-import io.barnabas.server.replica.FetchSession;
-import io.barnabas.server.replica.FetchSessions;
 import io.barnabas.server.replica.PartitionRead;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.index.AbortedTxn;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
@@ -88,39 +92,33 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             return;
         }
         FetchParams params = paramsOf(request, context);
-        if (!Permissions.areChecked(context)) {
-            replicaManager.fetchRecords(new Operation(context, fetch, fetch.wanted(), List.of(), params));
-        } else if (params.isFromFollower()) {
-            fetchAsFollower(context, fetch, params);
+        // Any client can send a replica id, so the permission is checked. A client without it gets no session either,
+        // because followers' sessions are kept longer.
+        if (params.isFromFollower() && !Permissions.authorizeCluster(context, AclOperation.CLUSTER_ACTION)) {
+            fetch = new FetchContext(
+                    FetchContext.Kind.SESSIONLESS, Errors.NONE, null, fetch.subscription(), fetch.wanted());
+            replicaManager.fetchRecords(new Operation(context, fetch, Access.NOTHING, params));
+        } else if (params.isFromFollower() || !Permissions.areChecked(context)) {
+            replicaManager.fetchRecords(new Operation(context, fetch, Access.EVERYTHING, params));
         } else {
-            fetchAsConsumer(context, fetch, params);
+            replicaManager.fetchRecords(new Operation(context, fetch, TopicAccess.of(context), params));
         }
     }
 
-    /**
-     * Any client can send a replica id, so the permission is checked. A client without it gets no session either, because
-     * followers' sessions are kept longer.
-     */
-    private void fetchAsFollower(RequestContext context, FetchContext fetch, FetchParams params) {
-        if (Permissions.authorizeCluster(context, AclOperation.CLUSTER_ACTION)) {
-            replicaManager.fetchRecords(new Operation(context, fetch, fetch.wanted(), List.of(), params));
-            return;
-        }
-        FetchContext refused = new FetchContext(FetchContext.Kind.SESSIONLESS, Errors.NONE, null, fetch.wanted());
-        new Operation(context, refused, List.of(), fetch.wanted(), params).onComplete(new PartitionRead[0]);
+    /** The permissions that do not depend on the topic. */
+    private enum Access {
+        NOTHING,
+        EVERYTHING
     }
 
-    /** Partitions that the client may not read are answered with the others. They do not end the others' wait. */
-    private void fetchAsConsumer(RequestContext context, FetchContext fetch, FetchParams params) {
-        Predicate<String> allowed = Permissions.allowed(
-                context, AclOperation.READ, ResourceType.TOPIC, fetch.wanted(), FetchPartition::topic);
-        List<FetchPartition> readable = new ArrayList<>(fetch.wanted().size());
-        List<FetchPartition> refused = new ArrayList<>(0);
-        for (FetchPartition partition : fetch.wanted()) {
-            boolean isRefused = partition.topic() != null && !allowed.test(partition.topic());
-            (isRefused ? refused : readable).add(partition);
+    /** Everything that decides which topics a consumer may read. When it changes, idle partitions are checked again. */
+    private record TopicAccess(KafkaPrincipal principal, InetAddress address, Object rulesVersion) {
+        static TopicAccess of(RequestContext context) {
+            return new TopicAccess(
+                    context.principal(),
+                    context.clientAddress(),
+                    context.authorizer().rulesVersion());
         }
-        replicaManager.fetchRecords(new Operation(context, fetch, readable, refused, params));
     }
 
     @Override
@@ -178,22 +176,47 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private final class Operation extends FetchOperation {
         private final RequestContext context;
         private final FetchContext fetch;
-        private final List<FetchPartition> refused;
+        private final Object access;
+        private final Map<String, Boolean> mayRead = new HashMap<>();
+        /** The active partitions that the client may not read. */
+        private List<FetchPartition> refused = List.of();
 
-        /**
-         * @param readable the partitions that are read
-         * @param refused the partitions that the client may not read
-         */
-        Operation(
-                RequestContext context,
-                FetchContext fetch,
-                List<FetchPartition> readable,
-                List<FetchPartition> refused,
-                FetchParams params) {
-            super(params, OldFetchVersions.fairOrder(context.apiVersion(), readable), context.executor());
+        /** @param access an {@link Access} or a {@link TopicAccess} */
+        Operation(RequestContext context, FetchContext fetch, Object access, FetchParams params) {
+            super(params, fetch.subscription(), access, context.executor());
             this.context = context;
             this.fetch = fetch;
-            this.refused = refused;
+            this.access = access;
+        }
+
+        /** Partitions that the client may not read are answered with the others. They do not end the others' wait. */
+        @Override
+        protected List<FetchPartition> readable(List<FetchPartition> active) {
+            if (access == Access.EVERYTHING) {
+                return OldFetchVersions.fairOrder(context.apiVersion(), active);
+            }
+            if (access == Access.NOTHING) {
+                refused = active;
+                return List.of();
+            }
+            // Each topic is checked once per request, also if it becomes active during the wait.
+            Predicate<String> allowed = Permissions.allowed(
+                    context,
+                    AclOperation.READ,
+                    ResourceType.TOPIC,
+                    active,
+                    partition -> mayRead.containsKey(partition.topic()) ? null : partition.topic());
+            List<FetchPartition> readable = new ArrayList<>(active.size());
+            refused = new ArrayList<>(0);
+            for (FetchPartition partition : active) {
+                if (partition.topic() == null || mayRead.computeIfAbsent(partition.topic(), allowed::test)) {
+                    readable.add(partition);
+                } else {
+                    refused.add(partition);
+                    fetch.subscription().ignoreChanges(partition);
+                }
+            }
+            return OldFetchVersions.fairOrder(context.apiVersion(), readable);
         }
 
         @Override
@@ -256,7 +279,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                     topic = topicOf(response, topic, partition);
                     topic.partitions().add(answer(partition, reads[i]));
                     if (incremental && reads[i].sizeInBytes() > 0) {
-                        fetch.session().moveToEnd(partition);
+                        fetch.subscription().moveToEnd(partition);
                     }
                 }
             }

@@ -4,6 +4,7 @@ import io.barnabas.cluster.Leader;
 import io.barnabas.cluster.Partition;
 import io.barnabas.cluster.Replica;
 import io.barnabas.common.TopicPartition;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -63,8 +64,14 @@ final class AwaitedFollowers {
             return false;
         }
         long nowNs = clockNs.getAsLong();
-        follower.partitions.values().removeIf(sinceNs -> nowNs - sinceNs > LIMIT_NS);
-        return !follower.partitions.isEmpty();
+        Iterator<Long> sinceNs = follower.partitions.values().iterator();
+        while (sinceNs.hasNext()) {
+            if (nowNs - sinceNs.next() <= LIMIT_NS) {
+                return true;
+            }
+            sinceNs.remove();
+        }
+        return false;
     }
 
     /**

@@ -1,29 +1,30 @@
 package io.barnabas.server.replica;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * A Fetch request in progress. It reads once. If that is not enough for a response, it waits for its partitions and
- * reads again. It begins and ends on its connection's event loop.
+ * A Fetch request in progress. It reads the active partitions of its subscription once. If that is not enough for a
+ * response, it waits for changes and reads again. It begins and ends on its connection's event loop.
  */
 public abstract class FetchOperation {
     private final FetchParams params;
-    private final List<FetchPartition> wanted;
+    private final FetchSubscription subscription;
+    private final Object permissions;
     private final Executor loop;
+    private List<FetchPartition> wanted = List.of();
 
     /**
-     * @param wanted the partitions in the order in which they are read
+     * @param permissions equal to those of the session's last request only if {@link #readable} decides in the same way
      * @param loop the event loop of the connection that asked
      */
-    protected FetchOperation(FetchParams params, List<FetchPartition> wanted, Executor loop) {
+    protected FetchOperation(FetchParams params, FetchSubscription subscription, Object permissions, Executor loop) {
         this.params = params;
-        this.wanted = wanted;
+        this.subscription = subscription;
+        this.permissions = permissions;
         this.loop = loop;
-        for (int i = 0; i < wanted.size(); i++) {
-            wanted.get(i).bind(params);
-        }
     }
 
     public final FetchParams params() {
@@ -35,45 +36,65 @@ public abstract class FetchOperation {
         return wanted;
     }
 
+    /** Selects the partitions that the fetcher may read, in reading order. Called before each read. */
+    protected abstract List<FetchPartition> readable(List<FetchPartition> active);
+
     /** Sends the response, with one read per partition. */
     protected abstract void onComplete(PartitionRead[] reads);
 
     /** Whether the fetcher has disconnected. */
     protected abstract boolean isAbandoned();
 
-    /** Reads, and answers or waits; called by ReplicaManager on the event loop. */
+    /**
+     * Reads, and answers or waits; called by ReplicaManager on the event loop.
+     *
+     * @param nowMs on the clock of the partitions
+     * @param beforeRead runs when {@link #wanted} is known
+     */
     final void begin(
             ReplicaReader reader,
-            PartitionRegistry partitions,
             AwaitedFollowers awaitedFollowers,
             RequestTimer timer,
-            WaitCounter counter) {
-        PartitionRead[] reads = reader.read(params, wanted);
-        if (isWorthAnswering(reads)) {
-            reader.onAnswer(params, wanted, reads);
-            onComplete(reads);
-            return;
-        }
-        List<WaitList> lists = new ArrayList<>(wanted.size() + 1);
-        for (int i = 0; i < wanted.size(); i++) {
-            HostedPartition hosted =
-                    partitions.get(wanted.get(i).topic(), wanted.get(i).partition());
-            lists.add(hosted == null ? null : hosted.fetchWaits(params.isolation()));
-        }
-        if (params.isFromFollower()) {
-            lists.add(awaitedFollowers.fetchesOf(params.replicaId()));
-            new DelayedFollowerFetch(reader, reads, counter, awaitedFollowers).await(lists, timer);
-        } else {
-            new DelayedFetch(reader, reads, counter).await(lists, timer, params.maxWaitMs());
+            WaitCounter counter,
+            long nowMs,
+            Runnable beforeRead) {
+        subscription.begin(this, params, permissions, nowMs);
+        try {
+            select();
+            beforeRead.run();
+            PartitionRead[] reads = reader.read(params, wanted, subscription);
+            if (isWorthAnswering(reads)) {
+                answer(reader, reads);
+            } else {
+                new DelayedFetch(reader, reads, counter, awaitedFollowers).await(timer);
+            }
+        } catch (RuntimeException | Error e) {
+            abort();
+            throw e;
         }
     }
 
+    private void select() {
+        wanted = readable(subscription.select(this));
+    }
+
+    private void answer(ReplicaReader reader, PartitionRead[] reads) {
+        reader.onAnswer(params, wanted, reads);
+        onComplete(reads);
+        subscription.end(this, wanted, reads);
+    }
+
+    /** Without this, the subscription would stay in the wait lists forever. */
+    private void abort() {
+        subscription.end(this, List.of(), new PartitionRead[0]);
+    }
+
     /**
-     * Respond at once if 1) the fetcher does not want to wait, 2) it requests no partition, 3) there are enough bytes,
-     * or 4) a partition has an error or a diverging log to report.
+     * Respond at once if 1) the fetcher does not want to wait, 2) it has no partition to wait for, 3) there are enough
+     * bytes, or 4) a partition has an error or a diverging log to report.
      */
     private boolean isWorthAnswering(PartitionRead[] reads) {
-        if (params.maxWaitMs() <= 0 || reads.length == 0) {
+        if (params.maxWaitMs() <= 0 || (reads.length == 0 && !subscription.hasIdle())) {
             return true;
         }
         long bytes = 0;
@@ -86,36 +107,58 @@ public abstract class FetchOperation {
         return bytes >= params.minBytes();
     }
 
-    /** A fetch that waits for bytes. It remembers the available bytes of each partition, so a change rechecks only that one. */
-    private class DelayedFetch extends DelayedOperation {
+    /**
+     * A fetch that waits for bytes. It remembers the available bytes of each partition, so a change rechecks only that
+     * one. The fetch of a follower also ends when another partition needs a fetch from that follower.
+     */
+    private final class DelayedFetch extends DelayedOperation {
         private final ReplicaReader reader;
-        private final int[] bytes;
+        private final AwaitedFollowers awaitedFollowers;
+        private final Map<FetchPartition, Integer> bytes = new HashMap<>();
         private long total;
 
-        DelayedFetch(ReplicaReader reader, PartitionRead[] reads, WaitCounter counter) {
+        DelayedFetch(
+                ReplicaReader reader, PartitionRead[] reads, WaitCounter counter, AwaitedFollowers awaitedFollowers) {
             super(loop, counter);
             this.reader = reader;
-            this.bytes = new int[reads.length];
+            this.awaitedFollowers = awaitedFollowers;
             for (int i = 0; i < reads.length; i++) {
-                bytes[i] = reads[i].sizeInBytes();
-                total += bytes[i];
+                if (reads[i].sizeInBytes() > 0) {
+                    count(wanted.get(i), reads[i].sizeInBytes());
+                }
             }
         }
 
+        void await(RequestTimer timer) {
+            WaitList ofFollower = awaitedFollowers.fetchesOf(params.replicaId());
+            if (!params.isFromFollower()) {
+                await(List.of(), timer, params.maxWaitMs());
+            } else if (ofFollower == null || awaitedFollowers.isAwaited(params.replicaId())) {
+                // Without a list, the follower has no partition here yet, so no event would end its wait.
+                await(List.of(), timer, Math.min(params.maxWaitMs(), AwaitedFollowers.SHORT_WAIT_MS));
+            } else {
+                await(List.of(ofFollower), timer, params.maxWaitMs());
+            }
+            subscription.await(FetchOperation.this, this::onPartitionChange);
+        }
+
         /** Records came, became visible, or the partition's role changed. Several partitions may call at once. */
+        private void onPartitionChange(FetchPartition partition) {
+            if (!hasEnded() && count(partition, reader.readableBytes(partition, params)) >= params.minBytes()) {
+                end();
+            }
+        }
+
+        /** Returns the bytes of all partitions. */
+        private synchronized long count(FetchPartition partition, int readable) {
+            Integer before = readable == 0 ? bytes.remove(partition) : bytes.put(partition, readable);
+            total += readable - (before == null ? 0 : before);
+            return total;
+        }
+
         @Override
         public void onChange(int index) {
-            if (hasEnded()) {
-                return;
-            }
-            int readable = reader.readableBytes(wanted.get(index), params);
-            boolean enough;
-            synchronized (bytes) {
-                total += readable - bytes[index];
-                bytes[index] = readable;
-                enough = total >= params.minBytes();
-            }
-            if (enough) {
+            if (awaitedFollowers.isAwaited(params.replicaId())) {
                 end();
             }
         }
@@ -127,37 +170,12 @@ public abstract class FetchOperation {
 
         @Override
         void onComplete() {
-            PartitionRead[] reads = reader.read(params, wanted);
-            reader.onAnswer(params, wanted, reads);
-            FetchOperation.this.onComplete(reads);
-        }
-    }
-
-    /** The fetch of a follower. It also ends when another partition needs a fetch from that follower. */
-    private final class DelayedFollowerFetch extends DelayedFetch {
-        private final AwaitedFollowers awaitedFollowers;
-        private final boolean isShort;
-
-        DelayedFollowerFetch(
-                ReplicaReader reader, PartitionRead[] reads, WaitCounter counter, AwaitedFollowers awaitedFollowers) {
-            super(reader, reads, counter);
-            this.awaitedFollowers = awaitedFollowers;
-            this.isShort = awaitedFollowers.isAwaited(params.replicaId())
-                    // The follower has no partition here yet, so no event would end its wait.
-                    || awaitedFollowers.fetchesOf(params.replicaId()) == null;
-        }
-
-        void await(List<WaitList> lists, RequestTimer timer) {
-            int waitMs = isShort ? Math.min(params.maxWaitMs(), AwaitedFollowers.SHORT_WAIT_MS) : params.maxWaitMs();
-            await(lists, timer, waitMs);
-        }
-
-        @Override
-        public void onChange(int index) {
-            if (index < wanted.size()) {
-                super.onChange(index);
-            } else if (!isShort && awaitedFollowers.isAwaited(params.replicaId())) {
-                end();
+            try {
+                select();
+                answer(reader, reader.read(params, wanted, subscription));
+            } catch (RuntimeException | Error e) {
+                abort();
+                throw e;
             }
         }
     }

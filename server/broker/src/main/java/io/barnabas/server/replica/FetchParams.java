@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.storage.log.FetchIsolation;
+import java.util.Objects;
 
 /**
  * The parameters of a Fetch request that apply to all its partitions.
@@ -25,5 +26,14 @@ public record FetchParams(
         ClientMetadata client) {
     public boolean isFromFollower() {
         return replicaId >= 0;
+    }
+
+    /** Whether both get the same answer for a partition without new records. */
+    boolean readsLike(FetchParams other) {
+        return replicaId == other.replicaId
+                && replicaEpoch == other.replicaEpoch
+                && isolation == other.isolation
+                && leaderOnly == other.leaderOnly
+                && Objects.equals(client, other.client);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.cluster.ReadPosition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.FetchIsolation;
 
 /**
@@ -53,7 +54,7 @@ public final class FetchPartition implements ReadPosition {
     }
 
     /** This broker has learned the name for the topic id. */
-    void resolve(String name) {
+    public void resolve(String name) {
         topic = name;
     }
 
@@ -71,6 +72,20 @@ public final class FetchPartition implements ReadPosition {
         toldHighWatermark = highWatermark;
         toldLogStartOffset = logStartOffset;
         return news;
+    }
+
+    /**
+     * Whether the fetcher has all records that it may see, and has been told the offsets of this read. A follower must
+     * also know that its records are committed, because the high watermark does not notify followers.
+     */
+    boolean isUpToDate(PartitionRead read) {
+        return read.error() == Errors.NONE
+                && !read.isUrgent()
+                && read.info().highWatermark() == toldHighWatermark
+                && read.info().logStartOffset() == toldLogStartOffset
+                && (!params.isFromFollower() || toldHighWatermark == fetchOffset)
+                && hosted != null
+                && !hosted.partition().hasRecordsFor(this);
     }
 
     /** @param found the partition on this broker, null if it is not here */

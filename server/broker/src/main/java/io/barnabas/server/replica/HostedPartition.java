@@ -8,6 +8,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.util.List;
@@ -95,7 +96,7 @@ final class HostedPartition implements OwnedPartition {
         return deleteWaits;
     }
 
-    /** How many requests wait. */
+    /** How many requests and fetch sessions wait. */
     int waitingRequests() {
         return produceWaits.size() + logEndWaits.size() + visibleWaits.size() + deleteWaits.size();
     }
@@ -145,9 +146,21 @@ final class HostedPartition implements OwnedPartition {
     /** The role has changed or the replica was removed. All waiting requests check again. */
     void onRoleChange() {
         produceWaits.onChange();
+        onFetchChange();
+        deleteWaits.onChange();
+    }
+
+    @Override
+    public void onFetchChange() {
         logEndWaits.onChange();
         visibleWaits.onChange();
-        deleteWaits.onChange();
+    }
+
+    /** Continues with a copy of the log in another directory. Runs as an event of the partition's owner. */
+    void replaceLog(PartitionLog copy) {
+        copy.setRetentionListener(this::onFetchChange);
+        partition.replaceLog(copy);
+        onFetchChange();
     }
 
     /** Reports a change of the role or its state. Runs as an event of the partition's owner. */
@@ -177,9 +190,13 @@ final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** The ISR has changed, which can affect requests with acks=all. Runs as an event of the partition's owner. */
+    /**
+     * The ISR has changed, which can affect requests with acks=all. An idle follower that has left it must be visited to
+     * join again. Runs as an event of the partition's owner.
+     */
     void onIsrChange() {
         onHighWatermark();
+        logEndWaits.onChange();
     }
 
     @Override
@@ -210,12 +227,15 @@ final class HostedPartition implements OwnedPartition {
     /** The listener is not notified if its own append moves the high watermark. It checks by itself. */
     @Override
     public LogAppendInfo append(MemoryRecords records, short requiredAcks, VerificationGuard guard) {
-        LogAppendInfo info =
-                partition.appendAsLeader(records, requiredAcks, new AppendContext(AppendOrigin.COORDINATOR, guard));
-        traffic.onProduced(records.sizeInBytes(), info);
-        produceWaits.onChange();
-        visibleWaits.onChange();
-        logEndWaits.onChange();
-        return info;
+        try {
+            LogAppendInfo info =
+                    partition.appendAsLeader(records, requiredAcks, new AppendContext(AppendOrigin.COORDINATOR, guard));
+            traffic.onProduced(records.sizeInBytes(), info);
+            return info;
+        } finally {
+            // The log may also have grown before a failure.
+            produceWaits.onChange();
+            onFetchChange();
+        }
     }
 }

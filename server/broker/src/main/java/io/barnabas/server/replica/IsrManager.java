@@ -29,8 +29,8 @@ final class IsrManager {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.cluster.Partition");
     private static final long RETRY_MS = 500;
     /**
-     * A busy follower reports the same position of its idle partitions thousands of times a second. This is the
-     * interval at which it is processed.
+     * A busy follower may report the same position of a partition thousands of times a second, for example without a
+     * fetch session. This is the interval at which it is processed.
      */
     private static final long RESOLUTION_MS = 100;
 
@@ -111,11 +111,18 @@ final class IsrManager {
     }
 
     private void note(HostedPartition hosted, FollowerFetch fetch) {
-        InSyncSet.FetchOutcome outcome = hosted.partition().inSyncSet().onFollowerFetch(fetch);
+        InSyncSet inSyncSet = hosted.partition().inSyncSet();
+        Replica.Progress before = inSyncSet.progressOf(fetch.brokerId());
+        InSyncSet.FetchOutcome outcome = inSyncSet.onFollowerFetch(fetch);
+        if (before != null && !inSyncSet.progressOf(fetch.brokerId()).continues(before)) {
+            // After a late request of an old connection, the follower's session must report its position again. After
+            // its first fetch, the follower may become the preferred replica of idle consumers.
+            hosted.onFetchChange();
+        }
         if (outcome == InSyncSet.FetchOutcome.IGNORED) {
             return;
         }
-        IsrProposal proposal = hosted.partition().inSyncSet().maybeExpand(fetch.brokerId());
+        IsrProposal proposal = inSyncSet.maybeExpand(fetch.brokerId());
         if (proposal != null) {
             submit(hosted, proposal);
         }
@@ -130,6 +137,8 @@ final class IsrManager {
         if (!(hosted.partition().state() instanceof Leader leader)) {
             return;
         }
+        // Making a proposal may have moved the high watermark.
+        hosted.onHighWatermark();
         List<Long> brokerEpochs = new ArrayList<>(proposal.isr().size());
         for (int member : proposal.isr()) {
             brokerEpochs.add(brokerEpochOf(leader, member));

@@ -231,6 +231,7 @@ final class LeaderAndIsrApplier {
         Partition partition = hosted.partition();
         try {
             PartitionLog log = logs.getOrCreate(partition.topicPartition(), topicId, isNew);
+            log.setRetentionListener(hosted::onFetchChange);
             if (!topicId.equals(Uuid.ZERO_UUID)) {
                 hosted.onTopicId(topicId);
             }

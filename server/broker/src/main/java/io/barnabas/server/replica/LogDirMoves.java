@@ -94,7 +94,7 @@ final class LogDirMoves {
             }
             stop(tp);
             if (!logs.isIn(hosted.partition().log(), directory)) {
-                LogMove move = logs.beginMove(hosted.partition().log(), directory, hosted.partition()::replaceLog);
+                LogMove move = logs.beginMove(hosted.partition().log(), directory, hosted::replaceLog);
                 moves.put(tp, move);
                 scheduler.execute(() -> copy(tp, hosted, move));
             }

@@ -32,6 +32,12 @@ public interface OwnedPartition {
      */
     void onHighWatermark();
 
+    /**
+     * Called after any other change that can alter the answer to a fetch, such as a new log start offset or a
+     * truncation. Fetch sessions do not read an idle partition without it. Thread-safe.
+     */
+    default void onFetchChange() {}
+
     /** Called after records were copied from the leader. Runs as an event of the partition's owner. */
     default void onReplicated(int bytes) {}
 

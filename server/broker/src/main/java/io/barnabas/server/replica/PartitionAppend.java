@@ -210,6 +210,8 @@ public final class PartitionAppend {
             hosted.onLogEnd();
         } catch (RuntimeException | Error e) {
             failure = Failures.triage(e);
+            // The log may have grown before the failure.
+            hosted.onFetchChange();
         }
         if (countsTime) {
             shareTime(group, hosted.owner().nanoseconds() - beginNs);

@@ -43,6 +43,7 @@ public final class ReplicaManager {
     private final RequestTimer timer;
     private final LongSupplier brokerEpoch;
     private final Time time;
+    private final LongSupplier nowMs;
     private final ReplicaFetchers fetchers;
     private final PartitionRegistry partitions;
     private final ReplicaReader reader;
@@ -89,7 +90,7 @@ public final class ReplicaManager {
         this.lagTimeMaxMs = config.replicaLagTimeMaxMs();
         this.isrManager = new IsrManager(config, peers, metrics);
         this.logDirMoves = new LogDirMoves(logs, peers.alterLogDirsQuota(), metrics);
-        LongSupplier nowMs = steady(time);
+        this.nowMs = steady(time);
         this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
         this.traffic = new BrokerTraffic(metrics);
@@ -252,16 +253,14 @@ public final class ReplicaManager {
      * Reads the records for a Fetch request, at once or when there are enough. Called on the connection's event loop.
      */
     public void fetchRecords(FetchOperation operation) {
-        if (operation.params().isFromFollower()) {
-            noteFollowerPositions(operation);
-        }
         boolean isFollower = operation.params().isFromFollower();
         operation.begin(
                 reader,
-                partitions,
                 awaitedFollowers,
                 timer,
-                isFollower ? waits.followerFetch() : waits.consumerFetch());
+                isFollower ? waits.followerFetch() : waits.consumerFetch(),
+                nowMs.getAsLong(),
+                isFollower ? () -> noteFollowerPositions(operation) : () -> {});
     }
 
     /**
@@ -284,6 +283,7 @@ public final class ReplicaManager {
             long lowWatermark;
             try {
                 target = hosted.partition().deleteRecords(offset);
+                hosted.onFetchChange();
                 lowWatermark = hosted.partition().lowWatermark();
             } catch (ApiException e) {
                 LOG.debug("Records of {} are not deleted: {}", tp, e.getMessage());

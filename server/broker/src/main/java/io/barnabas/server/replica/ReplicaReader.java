@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads partitions for fetches. Takes no lock, so that readers never wait for a writer. */
+/** Reads partitions for fetches. Takes no lock of a log, so that readers never wait for a writer. */
 final class ReplicaReader {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
 
@@ -44,14 +44,20 @@ final class ReplicaReader {
         this.traffic = traffic;
     }
 
-    /** Reads all partitions in order until the byte limit is used up; the first that has records gets at least one. */
-    PartitionRead[] read(FetchParams params, List<FetchPartition> wanted) {
+    /**
+     * Reads the partitions in order until the byte limit is used up; the first that has records gets at least one. The
+     * subscription learns of every later change.
+     */
+    PartitionRead[] read(FetchParams params, List<FetchPartition> wanted, FetchSubscription subscription) {
         PartitionRead[] reads = new PartitionRead[wanted.size()];
         int left = params.maxBytes();
         boolean minOneMessage = true;
         for (int i = 0; i < reads.length; i++) {
             FetchPartition position = wanted.get(i);
-            reads[i] = read(position, Math.min(position.maxBytes(), left), minOneMessage);
+            HostedPartition hosted = partitions.get(position.topic(), position.partition());
+            position.onRead(hosted);
+            subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
+            reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
             int size = reads[i].sizeInBytes();
             if (size > 0) {
                 minOneMessage = false;
@@ -66,15 +72,15 @@ final class ReplicaReader {
      * the fetcher waits for a single byte, at most 1 is returned, which saves looking up the records twice.
      */
     int readableBytes(FetchPartition position, FetchParams params) {
-        if (params.minBytes() <= 1 && hasRecords(position)) {
+        HostedPartition hosted = partitions.get(position.topic(), position.partition());
+        if (params.minBytes() <= 1 && hasRecords(hosted, position)) {
             return 1;
         }
-        PartitionRead read = read(position, Math.min(position.maxBytes(), params.maxBytes()), true);
+        PartitionRead read = read(hosted, position, Math.min(position.maxBytes(), params.maxBytes()), true);
         return read.isUrgent() ? Integer.MAX_VALUE : read.sizeInBytes();
     }
 
-    private boolean hasRecords(FetchPartition position) {
-        HostedPartition hosted = partitions.get(position.topic(), position.partition());
+    private boolean hasRecords(HostedPartition hosted, FetchPartition position) {
         return hosted != null
                 && hosted.partition().hasRecordsFor(position)
                 && !isHeldBack(hosted.partition(), position);
@@ -106,7 +112,7 @@ final class ReplicaReader {
         }
     }
 
-    /** Counts the request for each partition. Its records are counted when they are in the response. */
+    /** Counts the request for each partition that it has read. Its records are counted when they are in the response. */
     private void count(List<FetchPartition> wanted) {
         traffic.mark(TrafficMetric.TOTAL_FETCH_REQUESTS, wanted.size());
         for (int i = 0; i < wanted.size(); i++) {
@@ -117,12 +123,10 @@ final class ReplicaReader {
         }
     }
 
-    private PartitionRead read(FetchPartition position, int maxBytes, boolean minOneMessage) {
+    private PartitionRead read(HostedPartition hosted, FetchPartition position, int maxBytes, boolean minOneMessage) {
         if (position.topic() == null) {
             return notHosted(position, Errors.UNKNOWN_TOPIC_ID);
         }
-        HostedPartition hosted = partitions.get(position.topic(), position.partition());
-        position.onRead(hosted);
         if (hosted == null) {
             return notHosted(position, partitions.whyNotHosted(position.topic(), position.partition()));
         }

@@ -1,7 +1,7 @@
 package io.barnabas.server.replica;
 
 /**
- * The requests that wait for one partition. Adding and removing take constant time. A request that ends leaves all its
+ * The requests and fetch sessions that wait for one partition. Adding and removing take constant time. A request that ends leaves all its
  * lists at once.
  */
 final class WaitList {
@@ -26,6 +26,13 @@ final class WaitList {
         private Ticket(Waiter waiter, int index) {
             this.waiter = waiter;
             this.index = index;
+        }
+
+        /** Whether it is in that list. Waits for a notification in progress, during which the waiter may leave. */
+        boolean isIn(WaitList list) {
+            synchronized (WaitList.this) {
+                return listed && list == WaitList.this;
+            }
         }
 
         /** Leaves the list; may be called more than once. */

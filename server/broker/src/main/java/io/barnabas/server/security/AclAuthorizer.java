@@ -66,6 +66,11 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     @Override
+    public Object rulesVersion() {
+        return store.acls().version();
+    }
+
+    @Override
     public Optional<AclStore> aclStore() {
         return Optional.of(store);
     }

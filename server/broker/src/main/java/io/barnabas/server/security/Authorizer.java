@@ -41,6 +41,11 @@ public interface Authorizer {
     /** Whether the client may do this with at least one resource of the type, existing or not (KIP-679). */
     boolean authorizeByResourceType(AuthorizableRequest request, AclOperation operation, ResourceType type);
 
+    /** A value that equals an earlier one only if all decisions are still the same. By default none does. */
+    default Object rulesVersion() {
+        return new Object();
+    }
+
     /** The ACLs by which it decides; empty if it has none. */
     default Optional<AclStore> aclStore() {
         return Optional.empty();

@@ -110,6 +110,9 @@ public interface PartitionLog {
     /** Deletes all records below this offset. Lower offsets are ignored. */
     void maybeIncrementLogStartOffset(long offset);
 
+    /** Sets the listener that runs after retention has moved the log start offset, on any thread. It must not block. */
+    default void setRetentionListener(Runnable listener) {}
+
     /** min.insync.replicas of the topic. */
     int minInSyncReplicas();
 

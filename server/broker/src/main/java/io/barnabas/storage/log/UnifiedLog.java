@@ -52,6 +52,7 @@ public final class UnifiedLog implements PartitionLog {
     private final LogTruncation truncation;
     private final LogProducers producers;
     private final LogLifecycle lifecycle;
+    private volatile Runnable retentionListener = () -> {};
 
     /** Put together by {@link LogLoader}. */
     UnifiedLog(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset)
@@ -321,11 +322,21 @@ public final class UnifiedLog implements PartitionLog {
 
     /** Deletes the segments that retention or the log start offset allows to delete; returns how many. */
     public int deleteOldSegments() {
+        long start = logStartOffset();
         try {
             return retention.deleteOldSegments();
         } catch (IOException e) {
             throw state.failed("Error while deleting segments of " + topicPartition(), e);
+        } finally {
+            if (logStartOffset() != start) {
+                retentionListener.run();
+            }
         }
+    }
+
+    @Override
+    public void setRetentionListener(Runnable listener) {
+        retentionListener = listener;
     }
 
     @Override

@@ -109,6 +109,7 @@ final class FetcherFixture {
         final Partition partition;
         final PartitionLog log;
         int watermarkMoves;
+        int fetchChanges;
 
         Owned(TopicPartition tp) {
             this(tp, new InMemoryLog());
@@ -142,6 +143,11 @@ final class FetcherFixture {
         @Override
         public void onHighWatermark() {
             watermarkMoves++;
+        }
+
+        @Override
+        public void onFetchChange() {
+            fetchChanges++;
         }
 
         @Override

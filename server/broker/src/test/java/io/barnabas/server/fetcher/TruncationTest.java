@@ -44,6 +44,19 @@ class TruncationTest {
     }
 
     @Test
+    void shouldNotifyIdleConsumersOfATruncation() {
+        // Given
+        Owned replica = withTwoEpochs();
+        int before = replica.fetchChanges;
+
+        // When
+        broker.link().answer(response(diverging(0, 0, 7)));
+
+        // Then
+        assertEquals(before + 1, replica.fetchChanges);
+    }
+
+    @Test
     void shouldTruncateInsideAnEpochThatEndsEarlierAtTheLeader() {
         // Given
         Owned replica = withTwoEpochs();

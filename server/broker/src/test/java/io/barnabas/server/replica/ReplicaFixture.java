@@ -176,7 +176,12 @@ final class ReplicaFixture {
         boolean abandoned;
 
         Fetch(FetchParams params, List<FetchPartition> wanted) {
-            super(params, wanted, loop);
+            super(params, new FetchSubscription(wanted), true, loop);
+        }
+
+        @Override
+        protected List<FetchPartition> readable(List<FetchPartition> active) {
+            return active;
         }
 
         List<Errors> errors() {

@@ -2,6 +2,7 @@ package io.barnabas.server.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.acl.AccessControlEntry;
@@ -82,6 +83,12 @@ class AclAuthorizerTest {
     private boolean isAllowed(AclOperation operation, String topic) {
         return authorizer.authorize(
                 new Request(ALICE, ApiKeys.CREATE_TOPICS), operation, ResourceType.TOPIC, topic, Audit.ONCE);
+    }
+
+    @Test
+    void shouldHaveOneRulesVersionForEachSetOfAcls() {
+        assertEquals(authorizer.rulesVersion(), authorizer.rulesVersion());
+        assertNotEquals(authorizer.rulesVersion(), authorizer(log).rulesVersion());
     }
 
     @Test

@@ -215,6 +215,26 @@ class LogManagerTest {
     }
 
     @Test
+    void shouldNotifyWhenRetentionMovesTheLogStart() throws IOException {
+        try (LogManager manager = started()) {
+            // Given
+            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+            List<Long> starts = new ArrayList<>();
+            log.setRetentionListener(() -> starts.add(log.logStartOffset()));
+            append(log, 3);
+            log.updateHighWatermark(3);
+            manager.updateTopicConfig(TP.topic(), Map.of("retention.bytes", "0"));
+
+            // When
+            manager.cleanupLogs();
+            manager.cleanupLogs();
+
+            // Then
+            assertEquals(List.of(3L), starts);
+        }
+    }
+
+    @Test
     void shouldStartWithDamagedCheckpoints() throws IOException {
         // Given
         LogManager manager = started();

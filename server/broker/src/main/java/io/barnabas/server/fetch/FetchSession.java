@@ -1,9 +1,10 @@
-package io.barnabas.server.replica;
+package io.barnabas.server.fetch;
 
 import io.barnabas.common.Uuid;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.server.replica.FetchPartition;
+import io.barnabas.server.replica.FetchSubscription;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -22,14 +23,14 @@ public final class FetchSession {
     record Key(Object topic, int partition) {}
 
     /** About what the objects of one partition take of the heap. */
-    private static final int PARTITION_BYTES = 200;
+    private static final int PARTITION_BYTES = 350;
 
     private final int id;
     private final boolean privileged;
     private final boolean usesTopicIds;
     private final long creationMs;
-    private final Map<Key, FetchPartition> partitions = new LinkedHashMap<>();
-    private List<FetchPartition> order;
+    private final Map<Key, FetchPartition> partitions = new HashMap<>();
+    private final FetchSubscription subscription;
     private long lastUsedMs;
     private int epoch = nextEpoch(INITIAL_EPOCH);
     /** The size of the map, for readers without the lock. */
@@ -37,13 +38,15 @@ public final class FetchSession {
 
     private long bytes;
 
-    FetchSession(int id, boolean privileged, boolean usesTopicIds, long nowMs, List<FetchPartition> wanted) {
+    FetchSession(int id, boolean privileged, boolean usesTopicIds, long nowMs, FetchSubscription subscription) {
         this.id = id;
         this.privileged = privileged;
         this.usesTopicIds = usesTopicIds;
         this.creationMs = nowMs;
         this.lastUsedMs = nowMs;
-        wanted.forEach(this::add);
+        this.subscription = subscription;
+        // No partition is idle before the first response.
+        subscription.active().forEach(this::add);
     }
 
     /** The epoch after the largest one is 1, because 0 and -1 have a special meaning. */
@@ -53,6 +56,10 @@ public final class FetchSession {
 
     public int id() {
         return id;
+    }
+
+    FetchSubscription subscription() {
+        return subscription;
     }
 
     /** Whether this is a follower's session, which consumers cannot evict. */
@@ -96,59 +103,39 @@ public final class FetchSession {
         return true;
     }
 
-    synchronized FetchPartition partition(String topic, Uuid topicId, int partition) {
-        return partitions.get(new Key(usesTopicIds ? topicId : topic, partition));
+    /** Takes the position of a partition from a request, and adds the partition if it is new. */
+    synchronized void update(String topic, Uuid topicId, FetchRequestData.FetchPartition position) {
+        FetchPartition partition = partitions.get(keyOf(topic, topicId, position.partition()));
+        if (partition == null) {
+            partition = new FetchPartition(topic, topicId, position.partition());
+            add(partition);
+        }
+        partition.update(position);
+        subscription.activate(partition);
     }
 
-    synchronized void add(FetchPartition partition) {
-        bytes += bytesOf(partition) - bytesOf(partitions.put(keyOf(partition), partition));
+    private void add(FetchPartition partition) {
+        partitions.put(keyOf(partition.topic(), partition.topicId(), partition.partition()), partition);
+        bytes += bytesOf(partition);
         size = partitions.size();
-        order = null;
     }
 
-    synchronized void forget(String topic, Uuid topicId, int partition) {
-        bytes -= bytesOf(partitions.remove(new Key(usesTopicIds ? topicId : topic, partition)));
-        size = partitions.size();
-        order = null;
-    }
-
-    /** A partition that was in a response moves to the end, so that others are first the next time. */
-    public synchronized void moveToEnd(FetchPartition partition) {
-        if (partitions.size() > 1 && partitions.remove(keyOf(partition), partition)) {
-            partitions.put(keyOf(partition), partition);
-            order = null;
+    synchronized void forget(String topic, Uuid topicId, int index) {
+        FetchPartition partition = partitions.remove(keyOf(topic, topicId, index));
+        if (partition != null) {
+            subscription.remove(partition);
+            bytes -= bytesOf(partition);
+            size = partitions.size();
         }
-    }
-
-    /** The partitions in reading order. */
-    synchronized List<FetchPartition> wanted() {
-        if (order == null) {
-            order = List.copyOf(partitions.values());
-        }
-        return order;
-    }
-
-    /** The partitions whose topic id this broker does not know yet. */
-    synchronized List<FetchPartition> unresolved() {
-        List<FetchPartition> found = new ArrayList<>(0);
-        for (FetchPartition partition : partitions.values()) {
-            if (partition.topic() == null) {
-                found.add(partition);
-            }
-        }
-        return found;
     }
 
     /** With topic ids the names are the broker's own objects. */
     private long bytesOf(FetchPartition partition) {
-        if (partition == null) {
-            return 0;
-        }
         return PARTITION_BYTES
                 + (usesTopicIds ? 0 : (long) Character.BYTES * partition.topic().length());
     }
 
-    private Key keyOf(FetchPartition partition) {
-        return new Key(usesTopicIds ? partition.topicId() : partition.topic(), partition.partition());
+    private Key keyOf(String topic, Uuid topicId, int partition) {
+        return new Key(usesTopicIds ? topicId : topic, partition);
     }
 }

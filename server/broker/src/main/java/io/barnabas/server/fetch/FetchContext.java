@@ -1,6 +1,8 @@
-package io.barnabas.server.replica;
+package io.barnabas.server.fetch;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.FetchPartition;
+import io.barnabas.server.replica.FetchSubscription;
 import java.util.List;
 
 /**
@@ -9,9 +11,11 @@ import java.util.List;
  * @param kind what sort of request it is
  * @param error why it is refused as a whole, else NONE
  * @param session the session it belongs to; null unless incremental
- * @param wanted the partitions to read, in order
+ * @param subscription the partitions to read
+ * @param wanted those of them that are active when the request arrives, in order
  */
-public record FetchContext(Kind kind, Errors error, FetchSession session, List<FetchPartition> wanted) {
+public record FetchContext(
+        Kind kind, Errors error, FetchSession session, FetchSubscription subscription, List<FetchPartition> wanted) {
     /** The type of the request. */
     public enum Kind {
         /** Without a session: all partitions are answered. */
@@ -25,6 +29,11 @@ public record FetchContext(Kind kind, Errors error, FetchSession session, List<F
     }
 
     static FetchContext refused(Errors error) {
-        return new FetchContext(Kind.ERROR, error, null, List.of());
+        return new FetchContext(Kind.ERROR, error, null, null, List.of());
+    }
+
+    /** A request that names all its partitions. */
+    static FetchContext of(Kind kind, List<FetchPartition> wanted) {
+        return new FetchContext(kind, Errors.NONE, null, new FetchSubscription(wanted), wanted);
     }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.server.replica;
+package io.barnabas.server.fetch;
 
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -77,7 +77,10 @@ public final class FetchSessionCache {
     }
 
     synchronized void remove(int id) {
-        sessions.remove(id);
+        FetchSession session = sessions.remove(id);
+        if (session != null) {
+            session.subscription().close();
+        }
     }
 
     /**
@@ -85,12 +88,14 @@ public final class FetchSessionCache {
      *
      * @return the session, or null
      */
-    synchronized FetchSession maybeCreate(
-            boolean privileged, boolean usesTopicIds, long nowMs, List<FetchPartition> wanted) {
-        if (slots <= 0 || (sessions.size() >= slots && !maybeEvict(privileged, wanted.size(), nowMs))) {
+    synchronized FetchSession maybeCreate(boolean privileged, boolean usesTopicIds, long nowMs, FetchContext request) {
+        if (slots <= 0
+                || (sessions.size() >= slots
+                        && !maybeEvict(privileged, request.wanted().size(), nowMs))) {
             return null;
         }
-        FetchSession session = new FetchSession(newId(), privileged, usesTopicIds, nowMs, wanted);
+        FetchSession session = new FetchSession(newId(), privileged, usesTopicIds, nowMs, request.subscription());
+        session.subscription().keep();
         sessions.put(session.id(), session);
         return makeRoom(session, nowMs) ? session : null;
     }
@@ -106,7 +111,7 @@ public final class FetchSessionCache {
         while (sameKind.stream().mapToLong(FetchSession::bytes).sum() > maxBytes) {
             FetchSession victim = Collections.max(sameKind, dispensable);
             sameKind.remove(victim);
-            sessions.remove(victim.id());
+            remove(victim.id());
             evictions.mark();
         }
         return sameKind.contains(grown);
@@ -142,7 +147,7 @@ public final class FetchSessionCache {
         if (victim == null) {
             return false;
         }
-        sessions.remove(victim.id());
+        remove(victim.id());
         evictions.mark();
         return true;
     }

@@ -1,10 +1,11 @@
-package io.barnabas.server.replica;
+package io.barnabas.server.fetch;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchRequestData.ForgottenTopic;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.FetchPartition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class FetchSessions {
         boolean sessionless =
                 version < FIRST_VERSION_WITH_SESSIONS || request.sessionEpoch() == FetchSession.FINAL_EPOCH;
         FetchContext.Kind kind = sessionless ? FetchContext.Kind.SESSIONLESS : FetchContext.Kind.FULL;
-        return new FetchContext(kind, Errors.NONE, null, partitionsOf(request, version));
+        return FetchContext.of(kind, partitionsOf(request, version));
     }
 
     /**
@@ -55,8 +56,8 @@ public final class FetchSessions {
      * @return its id, {@link FetchSession#INVALID_SESSION_ID} when there is no room
      */
     public int maybeCreateSession(FetchContext context, boolean follower, short version) {
-        FetchSession session = cache.maybeCreate(
-                follower, version >= FIRST_VERSION_WITH_TOPIC_IDS, nowMs.getAsLong(), context.wanted());
+        FetchSession session =
+                cache.maybeCreate(follower, version >= FIRST_VERSION_WITH_TOPIC_IDS, nowMs.getAsLong(), context);
         return session == null ? FetchSession.INVALID_SESSION_ID : session.id();
     }
 
@@ -75,12 +76,7 @@ public final class FetchSessions {
         for (FetchTopic topic : request.topics()) {
             String name = nameOf(topic.topic(), topic.topicId(), version);
             for (FetchRequestData.FetchPartition partition : topic.partitions()) {
-                FetchPartition known = session.partition(name, topic.topicId(), partition.partition());
-                if (known == null) {
-                    known = new FetchPartition(name, topic.topicId(), partition.partition());
-                    session.add(known);
-                }
-                known.update(partition);
+                session.update(name, topic.topicId(), partition);
             }
         }
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
@@ -93,14 +89,16 @@ public final class FetchSessions {
         }
         if (session.size() == 0) {
             cache.remove(session.id());
-            return new FetchContext(FetchContext.Kind.SESSIONLESS, Errors.NONE, null, List.of());
+            return FetchContext.of(FetchContext.Kind.SESSIONLESS, List.of());
         }
-        if (session.usesTopicIds()) {
-            for (FetchPartition partition : session.unresolved()) {
+        List<FetchPartition> active = session.subscription().active();
+        for (FetchPartition partition : active) {
+            // A partition of an unknown topic has an error, so it is never idle.
+            if (partition.topic() == null) {
                 partition.resolve(topicNames.apply(partition.topicId()));
             }
         }
-        return new FetchContext(FetchContext.Kind.INCREMENTAL, Errors.NONE, session, session.wanted());
+        return new FetchContext(FetchContext.Kind.INCREMENTAL, Errors.NONE, session, session.subscription(), active);
     }
 
     /** A partition that is named twice keeps its first place and gets its last position, as in Apache Kafka. */

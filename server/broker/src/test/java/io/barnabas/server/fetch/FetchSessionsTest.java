@@ -1,4 +1,4 @@
-package io.barnabas.server.replica;
+package io.barnabas.server.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +16,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.FetchPartition;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -146,7 +147,7 @@ class FetchSessionsTest {
         assertTrue(first.isNews(6, 1));
         first.onError();
         assertTrue(first.isNews(6, 1));
-        fetch.session().moveToEnd(first);
+        fetch.subscription().moveToEnd(first);
         assertEquals(List.of(1, 0), indexes(sessions.contextOf(request(id, 2), BY_NAME)));
     }
 
