@@ -99,6 +99,8 @@ public final class Scenario {
         require("all brokers start", () -> cluster.brokers().stream().allMatch(SimBroker::isServing));
         topic("orders", 2);
         topic("events", 1);
+        // Never written to. Its replicas must return to the in-sync sets all the same.
+        topic("idle", 2);
         if (transactional) {
             topic("results", 2);
             topic("table", 1);

@@ -31,7 +31,7 @@ class AppendMutationsTest {
 
     @Test
     void shouldNoticeALateBatchThatIsCheckedBeforeTheMarkerOfItsGroupIsWritten() {
-        Mutations.expect("TransactionsAreVerified", new GroupIsCheckedFirst(), 20);
+        Mutations.expect("TransactionsAreVerified", new GroupIsCheckedFirst(), 110);
     }
 
     /**

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * Reads one partition for a consumer until it is stopped. With {@code read_committed} it leaves out aborted records,
- * using the list in the response like Kafka's clients.
+ * using the list in the response like Kafka's clients. It has a fetch session, and names its partition only when the
+ * position has changed.
  */
 final class SimReader {
     private static final short FETCH_VERSION = 12;
@@ -31,6 +32,10 @@ final class SimReader {
     private final TopicPartition partition;
     private long position;
     private boolean stopped;
+    private int sessionId;
+    private int sessionEpoch;
+    private SimClient.Leader sessionLeader;
+    private long sessionPosition;
 
     /**
      * @param committedOnly whether it reads with read_committed
@@ -69,6 +74,9 @@ final class SimReader {
             again();
             return;
         }
+        if (!leader.equals(sessionLeader)) {
+            sessionEpoch = 0;
+        }
         FetchPartition wanted = new FetchPartition()
                 .setPartition(partition.partition())
                 .setCurrentLeaderEpoch(leader.epoch())
@@ -81,8 +89,13 @@ final class SimReader {
                 .setMinBytes(1)
                 .setIsolationLevel((byte) (committedOnly ? 1 : 0))
                 .setMaxBytes(MAX_BYTES)
-                .setSessionEpoch(-1);
-        request.topics().add(topic);
+                .setSessionId(sessionId)
+                .setSessionEpoch(sessionEpoch);
+        if (sessionEpoch == 0 || position != sessionPosition) {
+            request.topics().add(topic);
+        }
+        sessionLeader = leader;
+        sessionPosition = position;
         client.<FetchResponseData>send(leader.brokerId(), request, FETCH_VERSION, this::onResponse, this::again);
     }
 
@@ -90,8 +103,14 @@ final class SimReader {
         if (stopped) {
             return;
         }
-        if (response.errorCode() != Errors.NONE.code() || response.responses().isEmpty()) {
+        if (response.errorCode() != Errors.NONE.code()) {
             again();
+            return;
+        }
+        sessionId = response.sessionId();
+        sessionEpoch = sessionId == 0 ? 0 : sessionEpoch + 1;
+        if (response.responses().isEmpty()) {
+            client.later(50, this::fetch);
             return;
         }
         FetchResponseData.PartitionData data =
@@ -130,6 +149,7 @@ final class SimReader {
     }
 
     private void again() {
+        sessionEpoch = 0;
         client.later(BACKOFF_MS, () -> client.refreshMetadata(List.of(partition.topic()), this::fetch));
     }
 }
