@@ -20,7 +20,7 @@ public final class OffsetCheckpointFile {
     public static final String CLEANER = "cleaner-offset-checkpoint";
 
     private final AtomicFile file;
-    private String lastWritten;
+    private Map<TopicPartition, Long> lastWritten;
 
     public OffsetCheckpointFile(Path directory, String name) {
         this.file = new AtomicFile(directory.resolve(name));
@@ -46,14 +46,14 @@ public final class OffsetCheckpointFile {
 
     /** Replaces the offsets, forced to the device. Writing what is there already costs nothing. */
     public synchronized void write(Map<TopicPartition, Long> offsets) throws IOException {
+        if (offsets.equals(lastWritten)) {
+            return;
+        }
         List<String> lines = new ArrayList<>(offsets.size());
         offsets.forEach((tp, offset) -> lines.add(tp.topic() + ' ' + tp.partition() + ' ' + offset));
         lines.sort(null);
-        String content = CheckpointLines.format(lines);
-        if (!content.equals(lastWritten)) {
-            file.write(content, true);
-            lastWritten = content;
-        }
+        file.write(CheckpointLines.format(lines), true);
+        lastWritten = new HashMap<>(offsets);
     }
 
     /** Creates the file, empty, if there is none. */
