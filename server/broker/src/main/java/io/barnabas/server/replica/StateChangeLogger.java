@@ -10,7 +10,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes changes of roles to state-change.log, with the texts that operators search for. */
+/**
+ * Writes changes of roles to state-change.log, with the texts that operators search for. They are at DEBUG, because one
+ * request may change thousands of partitions. Only the end of an unclean election is at INFO.
+ */
 final class StateChangeLogger {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
     private static final byte RECOVERING = 1;
@@ -24,11 +27,20 @@ final class StateChangeLogger {
      * @param told the request of the controller
      */
     static void onRole(int brokerId, HostedPartition hosted, PartitionState before, LeaderAndIsrPartitionState told) {
-        if (!LOG.isInfoEnabled()) {
-            return;
-        }
         Partition partition = hosted.partition();
         PartitionState after = partition.state();
+        if (after instanceof Leader
+                && after.leaderEpoch() > before.leaderEpoch()
+                && told.leaderRecoveryState() == RECOVERING) {
+            LOG.info(
+                    "[Broker id={}] The topic partition {} was marked as RECOVERING. Marking the topic partition as"
+                            + " RECOVERED.",
+                    brokerId,
+                    partition.topicPartition());
+        }
+        if (!LOG.isDebugEnabled()) {
+            return;
+        }
         if (after.leaderEpoch() <= before.leaderEpoch()) {
             LOG.debug(
                     "[Broker id={}] Told once more of partition {} in leader epoch {}: {}",
@@ -41,7 +53,7 @@ final class StateChangeLogger {
         if (after instanceof Leader leader) {
             onLeader(brokerId, hosted, leader, before, told);
         } else if (after instanceof Follower follower && follower.leaderId() >= 0) {
-            LOG.info(
+            LOG.debug(
                     "[Broker id={}] Follower {} starts at leader epoch {} from offset {} with partition epoch {} and"
                             + " high watermark {}. Current leader is {}. Previous leader {} and previous leader epoch"
                             + " was {}.",
@@ -55,7 +67,7 @@ final class StateChangeLogger {
                     leaderOf(before),
                     before.leaderEpoch());
         } else if (after instanceof Follower) {
-            LOG.info(
+            LOG.debug(
                     "[Broker id={}] Partition {} has no leader in leader epoch {}",
                     brokerId,
                     partition.topicPartition(),
@@ -70,14 +82,7 @@ final class StateChangeLogger {
             PartitionState before,
             LeaderAndIsrPartitionState told) {
         Partition partition = hosted.partition();
-        if (told.leaderRecoveryState() == RECOVERING) {
-            LOG.info(
-                    "[Broker id={}] The topic partition {} was marked as RECOVERING. Marking the topic partition as"
-                            + " RECOVERED.",
-                    brokerId,
-                    partition.topicPartition());
-        }
-        LOG.info(
+        LOG.debug(
                 "[Broker id={}] Leader {} with topic id {} starts at leader epoch {} from offset {} with partition"
                         + " epoch {}, high watermark {}, ISR {}, adding replicas {} and removing replicas {} {}."
                         + " Previous leader {} and previous leader epoch was {}.",
