@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ final class LogDirs {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final Map<LogDir, LogCheckpoints> dirs = new LinkedHashMap<>();
+    private final Map<LogDir, Integer> logCounts = new ConcurrentHashMap<>();
     private boolean locked;
 
     /** @param onFailure receives each directory that fails */
@@ -130,15 +132,23 @@ final class LogDirs {
         online().forEach(dir -> dir.space().look());
     }
 
+    /** Counts a log that replaces another one. Either may be null. Thread-safe. */
+    void count(UnifiedLog added, UnifiedLog removed) {
+        if (added != null) {
+            logCounts.merge(added.logDir(), 1, Integer::sum);
+        }
+        if (removed != null) {
+            logCounts.merge(removed.logDir(), -1, Integer::sum);
+        }
+    }
+
     /** Returns the online directory with the fewest logs, preferring those with free space. Empty if none is online. */
-    Optional<LogDir> emptiest(Collection<UnifiedLog> logs) {
+    Optional<LogDir> emptiest() {
         LogDir best = null;
         long fewest = Long.MAX_VALUE;
         boolean anyRoom = online().stream().anyMatch(dir -> !dir.space().isFull());
         for (LogDir dir : dirs.keySet()) {
-            long count = dirs.size() == 1
-                    ? 0
-                    : logs.stream().filter(log -> log.logDir() == dir).count();
+            int count = logCounts.getOrDefault(dir, 0);
             if (!dir.isOffline() && count < fewest && (!anyRoom || !dir.space().isFull())) {
                 best = dir;
                 fewest = count;

@@ -177,7 +177,7 @@ public final class LogManager implements AutoCloseable {
                 return;
             }
             log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
-            logs.put(tp, log);
+            dirs.count(log, logs.put(tp, log));
             // The log has missed configuration changes made while it was loading.
             log.updateConfig(configs.of(tp.topic()));
         }
@@ -288,7 +288,7 @@ public final class LogManager implements AutoCloseable {
                         Errors.KAFKA_STORAGE_ERROR, "The log directory of " + tp + " is offline on this broker");
             }
             log = create(tp);
-            logs.put(tp, log);
+            dirs.count(log, logs.put(tp, log));
         }
         topicId.ifPresent(log::assignTopicId);
         return log;
@@ -360,7 +360,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private LogDir emptiestLogDir() {
-        return dirs.emptiest(logs.values())
+        return dirs.emptiest()
                 .orElseThrow(() -> new ApiException(
                         Errors.KAFKA_STORAGE_ERROR, "No log directory of " + dirs.all() + " is online"));
     }
@@ -378,6 +378,7 @@ public final class LogManager implements AutoCloseable {
             deleter.scheduleUnloaded(tp, unloaded, configs.of(tp.topic()));
         }
         UnifiedLog log = logs.remove(tp);
+        dirs.count(null, log);
         if (log != null) {
             deleter.schedule(log);
             cleaning.forget(tp, log.logDir());
@@ -430,7 +431,7 @@ public final class LogManager implements AutoCloseable {
     public synchronized void replaceCurrentWithFutureLog(TopicPartition tp, Runnable onReplaced) {
         UnifiedLog present = logs.get(tp);
         UnifiedLog log = futureLogs.promote(tp);
-        logs.put(tp, log);
+        dirs.count(log, logs.put(tp, log));
         onReplaced.run();
         if (present != null) {
             cleaning.onMoved(present, log);

@@ -215,6 +215,27 @@ class LogManagerTest {
     }
 
     @Test
+    void shouldFillTheDirectoryWhoseLogsWereDeletedAlsoAfterARestart() throws IOException {
+        // Given
+        Path one = root.resolve("one");
+        Path two = root.resolve("two");
+        LogManager first = started(one, two);
+        for (int i = 0; i < 4; i++) {
+            first.getOrCreateLog(new TopicPartition("t", i), Optional.empty());
+        }
+        first.asyncDelete(new TopicPartition("t", 1));
+        first.asyncDelete(new TopicPartition("t", 3));
+
+        // When / Then
+        assertTrue(first.getOrCreateLog(TP, Optional.empty()).directory().startsWith(two));
+        first.close();
+        try (LogManager second = started(one, two)) {
+            UnifiedLog log = second.getOrCreateLog(new TopicPartition("u", 0), Optional.empty());
+            assertTrue(log.directory().startsWith(two));
+        }
+    }
+
+    @Test
     void shouldNotifyWhenRetentionMovesTheLogStart() throws IOException {
         try (LogManager manager = started()) {
             // Given
