@@ -31,6 +31,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The HTTP client and its TLS settings. They need none of the module's libraries. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-protocol</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The runtime that loads the plugins has it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

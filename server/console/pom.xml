@@ -55,6 +55,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- A broker loads it from libs/schemas. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-schemas</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-reload4j</artifactId>

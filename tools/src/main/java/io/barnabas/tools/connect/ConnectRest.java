@@ -3,14 +3,15 @@ package io.barnabas.tools.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.config.UrlSecrets;
+import io.barnabas.common.rest.RestClient;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
@@ -21,7 +22,8 @@ final class ConnectRest {
     private static final Pattern PLUGIN = Pattern.compile("PluginDesc\\{klass=class ([^,]*),[^}]*}");
     private static final String VALIDATION_HINT = "\nYou can also find the above list of errors at the endpoint"
             + " `/connector-plugins/{connectorType}/config/validate`";
-    private static final int TIMEOUT_MS = 90_000;
+    private static final RestClient CLIENT =
+            new RestClient(null, true, new RestClient.Limits(90_000, 90_000, 32 << 20));
     private static final int ATTEMPTS = 50;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -74,21 +76,11 @@ final class ConnectRest {
     }
 
     private Answer sendOnce(String method, String path, Object body) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) address.resolve(path).toURL().openConnection();
-        connection.setRequestMethod(method);
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        if (body != null) {
-            connection.setDoOutput(true);
-            connection.setRequestProperty("Content-Type", "application/json");
-            try (OutputStream out = connection.getOutputStream()) {
-                JSON.writeValue(out, body);
-            }
-        }
-        int status = connection.getResponseCode();
-        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Answer(status, in == null ? JSON.missingNode() : JSON.readTree(in));
-        }
+        URL url = address.resolve(path).toURL();
+        RestClient.Answer answer = body == null
+                ? CLIENT.send(method, url, null, Map.of(), null)
+                : CLIENT.send(
+                        method, url, null, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
+        return new Answer(answer.status(), JSON.readTree(answer.body()));
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.connect.elasticsearch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.common.rest.RestClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,9 +12,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +36,7 @@ final class SearchClient {
         readTimeoutMs = config.getInt(ElasticsearchSinkConfig.READ_TIMEOUT);
         authorization = config.username() == null
                 ? null
-                : basic(config.username(), config.password().value());
+                : RestClient.basic(config.username() + ":" + config.password().value());
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Duration.ofMillis(config.getInt(ElasticsearchSinkConfig.CONNECTION_TIMEOUT)));
@@ -150,10 +149,5 @@ final class SearchClient {
         return length == 0
                 ? BodyPublishers.noBody()
                 : BodyPublishers.fromPublisher(BodyPublishers.ofByteArrays(body), length);
-    }
-
-    private static String basic(String username, String password) {
-        byte[] login = (username + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return "Basic " + Base64.getEncoder().encodeToString(login);
     }
 }

@@ -3,36 +3,30 @@ package io.barnabas.schema.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.rest.RestClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
 
-/**
- * Sends requests to the first address of the registry that answers. It uses the older of the JDK's HTTP clients: the newer one
- * starts a thread and takes longer to load, and commands wait for that.
- */
+/** Sends requests to the first address of the registry that answers. */
 final class RegistryConnection {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
-    private static final int MAX_RESPONSE_BYTES = 32 << 20;
-    private static final int DEFAULT_CONNECT_TIMEOUT_MS = 10_000;
-    private static final int DEFAULT_READ_TIMEOUT_MS = 30_000;
+    private static final String ACCEPT = CONTENT_TYPE + ", application/json";
+    private static final Map<String, String> GET_HEADERS = Map.of("Accept", ACCEPT);
+    private static final Map<String, String> POST_HEADERS = Map.of("Accept", ACCEPT, "Content-Type", CONTENT_TYPE);
     private static final long FIRST_BACKOFF_MS = 100;
     private static final long MAX_BACKOFF_MS = 2_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<RegistrySettings.Address> addresses;
-    private final SSLSocketFactory sockets;
-    private final boolean verifiesHostName;
-    private final int connectTimeoutMs;
-    private final int readTimeoutMs;
+    private final RestClient client;
     private final Duration patience;
     private final Consumer<String> notices;
     /** The index of the address that answered last. */
@@ -41,12 +35,8 @@ final class RegistryConnection {
     RegistryConnection(RegistrySettings settings, Duration patience, Consumer<String> notices) {
         this.patience = patience;
         this.notices = notices;
-        RegistryTls tls = new RegistryTls(settings);
         addresses = settings.addresses();
-        sockets = tls.sockets();
-        verifiesHostName = tls.verifiesHostName();
-        connectTimeoutMs = settings.timeoutMs("http.connect.timeout.ms", DEFAULT_CONNECT_TIMEOUT_MS);
-        readTimeoutMs = settings.timeoutMs("http.read.timeout.ms", DEFAULT_READ_TIMEOUT_MS);
+        client = settings.client();
     }
 
     /**
@@ -107,48 +97,21 @@ final class RegistryConnection {
     }
 
     private JsonNode request(RegistrySettings.Address address, String path, JsonNode body) throws IOException {
-        HttpURLConnection connection = open(address, path);
-        if (body != null) {
-            connection.setDoOutput(true);
-            connection.setRequestProperty("Content-Type", CONTENT_TYPE);
-            connection.getOutputStream().write(JSON.writeValueAsBytes(body));
+        URL url = URI.create(address.url() + path).toURL();
+        RestClient.Answer response = body == null
+                ? client.send("GET", url, address.authorization(), GET_HEADERS, null)
+                : client.send("POST", url, address.authorization(), POST_HEADERS, JSON.writeValueAsBytes(body));
+        JsonNode answer = json(response.body());
+        if (response.status() / 100 != 2) {
+            throw refused(address, response.status(), answer);
         }
-        int status = connection.getResponseCode();
-        boolean isSuccess = status / 100 == 2;
-        try (InputStream stream = isSuccess ? connection.getInputStream() : connection.getErrorStream()) {
-            JsonNode answer = json(stream == null ? new byte[0] : stream.readNBytes(MAX_RESPONSE_BYTES));
-            if (!isSuccess) {
-                throw refused(address, status, answer);
-            }
-            if (answer == null) {
-                throw new SchemaRegistryException(
-                        address + " is not a schema registry: its answer is not JSON. Check " + RegistrySettings.URL,
-                        status,
-                        null);
-            }
-            return answer;
+        if (answer == null) {
+            throw new SchemaRegistryException(
+                    address + " is not a schema registry: its answer is not JSON. Check " + RegistrySettings.URL,
+                    response.status(),
+                    null);
         }
-    }
-
-    private HttpURLConnection open(RegistrySettings.Address address, String path) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(address.url() + path).toURL().openConnection();
-        connection.setConnectTimeout(connectTimeoutMs);
-        connection.setReadTimeout(readTimeoutMs);
-        connection.setInstanceFollowRedirects(false);
-        connection.setRequestProperty("Accept", CONTENT_TYPE + ", application/json");
-        if (address.authorization() != null) {
-            connection.setRequestProperty("Authorization", address.authorization());
-        }
-        if (connection instanceof HttpsURLConnection secure) {
-            if (sockets != null) {
-                secure.setSSLSocketFactory(sockets);
-            }
-            if (!verifiesHostName) {
-                secure.setHostnameVerifier((host, session) -> true);
-            }
-        }
-        return connection;
+        return answer;
     }
 
     /** Null if the bytes are not JSON. */

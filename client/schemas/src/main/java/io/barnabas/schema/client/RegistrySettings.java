@@ -1,10 +1,11 @@
 package io.barnabas.schema.client;
 
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.rest.RestClient;
+import io.barnabas.common.security.tls.TlsConfig;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ final class RegistrySettings {
     private static final String JAAS = "sasl.jaas.config";
     private static final String TOKEN = "bearer.auth.token";
     private static final String TOKEN_SOURCE = "bearer.auth.credentials.source";
+    private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     private final Map<String, ?> settings;
 
@@ -107,9 +109,7 @@ final class RegistrySettings {
                         throw new IllegalArgumentException(
                                 CREDENTIALS_SOURCE + "=" + source + " is not one of URL, USER_INFO and SASL_INHERIT");
                 };
-        return login == null
-                ? null
-                : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        return login == null ? null : RestClient.basic(login);
     }
 
     private String required(String name) {
@@ -136,13 +136,24 @@ final class RegistrySettings {
         return value == null ? null : value.toString();
     }
 
-    /** The value of a setting under {@code schema.registry.ssl.}, or null. Those of the brokers do not apply. */
-    String tls(String name) {
-        Object value = settings.get(PREFIX + "ssl." + name);
-        return value == null ? null : value.toString();
+    /**
+     * A client with the time-outs and with {@code schema.registry.ssl.*}. The TLS settings for brokers do not apply.
+     *
+     * @throws IllegalArgumentException if a setting or a key store cannot be used
+     */
+    RestClient client() {
+        RestClient.Limits limits = new RestClient.Limits(
+                timeoutMs("http.connect.timeout.ms", 10_000),
+                timeoutMs("http.read.timeout.ms", 30_000),
+                MAX_RESPONSE_BYTES);
+        try {
+            return RestClient.of(TlsConfig.withPrefix(PREFIX, settings), limits);
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException("Check " + PREFIX + "ssl.*: " + e.getMessage(), e);
+        }
     }
 
-    int timeoutMs(String name, int otherwise) {
+    private int timeoutMs(String name, int otherwise) {
         String value = text(name);
         try {
             return value == null ? otherwise : Integer.parseInt(value.trim());

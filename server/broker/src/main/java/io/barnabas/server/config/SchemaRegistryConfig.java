@@ -1,13 +1,10 @@
 package io.barnabas.server.config;
 
-import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
 import io.barnabas.common.security.tls.TlsConfig;
-import io.barnabas.common.security.tls.TlsKeys;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.rest.RestServer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,23 +34,11 @@ public record SchemaRegistryConfig(List<RestServer> servers, Optional<TlsConfig>
                 urls.stream()
                         .map(url -> server(url, hasUserInfo ? userInfo : null))
                         .toList(),
-                tls(config));
+                TlsConfig.withPrefix(SchemaConfigs.PREFIX, config.originals()));
     }
 
     private static RestServer server(String text, Password userInfo) {
         RestServer server = RestServer.parse(SchemaConfigs.URL, text);
         return userInfo == null ? server : new RestServer(server.url(), userInfo);
-    }
-
-    private static Optional<TlsConfig> tls(KafkaConfig config) {
-        Map<String, String> settings = new HashMap<>();
-        config.originals().forEach((name, value) -> {
-            if (name.startsWith(SchemaConfigs.PREFIX + "ssl.")) {
-                settings.put(name.substring(SchemaConfigs.PREFIX.length()), value);
-            }
-        });
-        return settings.isEmpty()
-                ? Optional.empty()
-                : Optional.of(TlsConfig.of(ConfigDef.of(TlsKeys.ofClients()).parse(settings)));
     }
 }

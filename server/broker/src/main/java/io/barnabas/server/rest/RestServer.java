@@ -2,7 +2,10 @@ package io.barnabas.server.rest;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
+import io.barnabas.common.rest.RestClient;
+import java.io.IOException;
 import java.net.URI;
+import java.util.Map;
 
 /**
  * A server with a REST API.
@@ -11,6 +14,12 @@ import java.net.URI;
  * @param credentials {@code user:password}, or null
  */
 public record RestServer(URI url, Password credentials) {
+    /** The broker and its console wait only some seconds. */
+    public static final RestClient.Limits LIMITS = new RestClient.Limits(1_000, 2_000, 16 << 20);
+
+    private static final Map<String, String> HEADERS =
+            Map.of("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+
     /**
      * Reads an address such as {@code http://localhost:8081} or {@code https://user:password@host}.
      *
@@ -38,6 +47,17 @@ public record RestServer(URI url, Password credentials) {
         }
         URI bare = URI.create(url.toString().replace(url.getRawUserInfo() + "@", ""));
         return new RestServer(bare, new Password(url.getUserInfo()));
+    }
+
+    /**
+     * Sends a request without a body.
+     *
+     * @param path with the query, encoded
+     * @throws IOException if the server does not answer
+     */
+    public RestClient.Answer send(RestClient client, String method, String path) throws IOException {
+        String authorization = credentials == null ? null : RestClient.basic(credentials.value());
+        return client.send(method, URI.create(url + path).toURL(), authorization, HEADERS, null);
     }
 
     private static ConfigException invalid(String setting) {

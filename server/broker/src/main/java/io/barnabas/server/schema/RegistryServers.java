@@ -1,8 +1,8 @@
 package io.barnabas.server.schema;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.rest.RestClient;
 import io.barnabas.server.config.SchemaRegistryConfig;
-import io.barnabas.server.rest.RestClient;
 import io.barnabas.server.rest.RestServer;
 import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
@@ -21,7 +21,7 @@ final class RegistryServers {
     /** @throws io.barnabas.common.config.ConfigException if a certificate cannot be read */
     RegistryServers(SchemaRegistryConfig config) {
         this.servers = config.servers();
-        this.client = new RestClient(config.tls());
+        this.client = RestClient.of(config.tls(), RestServer.LIMITS);
     }
 
     /**
@@ -57,7 +57,7 @@ final class RegistryServers {
 
     private boolean exists(RestServer server, SchemaId id) throws IOException {
         String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id;
-        RestClient.Answer answer = client.get(server, path);
+        RestClient.Answer answer = server.send(client, "GET", path);
         if (answer.status() == HttpURLConnection.HTTP_OK) {
             return true;
         }

@@ -7,7 +7,6 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
-import io.barnabas.server.rest.RestClient;
 import io.barnabas.server.rest.RestServer;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class IntegrationPages {
         SchemaRegistryConfig registry = SchemaRegistryConfig.of(config);
         return registry.servers().isEmpty()
                 ? null
-                : new RestSource("The schema registry", registry.servers(), new RestClient(registry.tls()));
+                : new RestSource("The schema registry", registry.servers(), registry.tls());
     }
 
     /** Null without a URL. An invalid one fails only this page, because health checks and metrics share the listener. */
@@ -48,7 +47,7 @@ public final class IntegrationPages {
         }
         try {
             RestServer server = RestServer.parse(BarnabasConfigs.CONNECT_URL, url);
-            return new RestSource("Kafka Connect", List.of(server), new RestClient(Optional.empty()));
+            return new RestSource("Kafka Connect", List.of(server), Optional.empty());
         } catch (ConfigException e) {
             return path -> {
                 throw new IOException(e.getMessage() + ".", e);

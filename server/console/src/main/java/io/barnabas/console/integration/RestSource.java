@@ -1,11 +1,13 @@
 package io.barnabas.console.integration;
 
 import io.barnabas.common.Json;
-import io.barnabas.server.rest.RestClient;
+import io.barnabas.common.rest.RestClient;
+import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.server.rest.RestServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Optional;
 
 /** One of several servers with the same data, whichever answers first. */
 final class RestSource implements JsonSource {
@@ -14,10 +16,10 @@ final class RestSource implements JsonSource {
     private final RestClient client;
 
     /** @param name for messages: the schema registry, or Kafka Connect */
-    RestSource(String name, List<RestServer> servers, RestClient client) {
+    RestSource(String name, List<RestServer> servers, Optional<TlsConfig> tls) {
         this.name = name;
         this.servers = servers;
-        this.client = client;
+        this.client = RestClient.of(tls, RestServer.LIMITS);
     }
 
     @Override
@@ -35,7 +37,7 @@ final class RestSource implements JsonSource {
         for (RestServer server : servers) {
             RestClient.Answer answer;
             try {
-                answer = client.send(method, server, path);
+                answer = server.send(client, method, path);
             } catch (IOException e) {
                 failure = new IOException(name + " does not answer at " + server.url() + ".", e);
                 continue;

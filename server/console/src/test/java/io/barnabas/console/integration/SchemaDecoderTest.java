@@ -3,14 +3,30 @@ package io.barnabas.console.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.security.tls.TestCertificates;
+import io.barnabas.common.security.tls.TestCertificates.Format;
+import io.barnabas.common.security.tls.TlsConfig;
+import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.console.integration.SchemaDecoder.Decoded;
+import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SchemaDecoderTest {
     private static final byte[] WITH_SCHEMA = {0, 0, 0, 1, 2, 7};
@@ -26,6 +42,49 @@ class SchemaDecoderTest {
         assertNull(decoder.decode(NO_HEADER, new byte[] {0, 0, 0, 1}));
         assertNull(decoder.decode(NO_HEADER, new byte[] {1, 0, 0, 1, 2}));
         assertNull(SchemaDecoder.NONE.decode(NO_HEADER, WITH_SCHEMA));
+    }
+
+    @Test
+    void shouldUseTheBrokersPemKeyStoreForMutualTls(@TempDir Path dir) throws Exception {
+        // Given a registry that requires a client certificate
+        TestCertificates certificates = new TestCertificates(dir).issue("node", "CN=node", "localhost");
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "zookeeper.connect", "localhost:2181",
+                "confluent.ssl.keystore.type", "PEM",
+                "confluent.ssl.keystore.location",
+                        certificates.keyStore("node", Format.PEM).toString(),
+                "confluent.ssl.truststore.type", "PEM",
+                "confluent.ssl.truststore.location",
+                        certificates.trustStore(Format.PEM).toString()));
+        TlsContext tls = TlsContext.forServer(
+                TlsConfig.withPrefix("confluent.", settings).orElseThrow());
+        HttpsServer registry = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry.setHttpsConfigurator(new HttpsConfigurator(tls.sslContext()) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters required = getSSLContext().getDefaultSSLParameters();
+                required.setNeedClientAuth(true);
+                parameters.setSSLParameters(required);
+            }
+        });
+        registry.createContext("/schemas/ids/258", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"schema\": \"\\\"int\\\"\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        registry.start();
+        settings.put(
+                "confluent.schema.registry.url",
+                "https://localhost:" + registry.getAddress().getPort());
+        try {
+            // When
+            Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), time).decode(NO_HEADER, WITH_SCHEMA);
+
+            // Then
+            assertEquals(new Decoded(SchemaId.of(258), "-4", null), decoded);
+        } finally {
+            registry.stop(0);
+        }
     }
 
     @Test

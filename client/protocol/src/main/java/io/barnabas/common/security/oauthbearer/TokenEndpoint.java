@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Json;
 import io.barnabas.common.config.UrlSecrets;
+import io.barnabas.common.rest.RestClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Requests tokens from an OAuth 2 server with the credentials of the client (RFC 6749, section 4.4). */
@@ -28,12 +28,14 @@ final class TokenEndpoint implements TokenSource {
 
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_DOUBLINGS = 10;
+    private static final Map<String, String> HEADERS =
+            Map.of("Accept", "application/json", "Content-Type", "application/x-www-form-urlencoded");
 
     private final URL url;
     private final String shownUrl;
     private final String authorization;
     private final String body;
-    private final SSLSocketFactory sockets;
+    private final RestClient client;
     private final Limits limits;
 
     /**
@@ -46,7 +48,8 @@ final class TokenEndpoint implements TokenSource {
         this.shownUrl = UrlSecrets.hide(url.toString());
         this.authorization = authorization;
         this.body = body;
-        this.sockets = sockets;
+        this.client = new RestClient(
+                sockets, true, new RestClient.Limits(limits.connectMs(), limits.readMs(), MAX_ANSWER_BYTES));
         this.limits = limits;
     }
 
@@ -88,35 +91,15 @@ final class TokenEndpoint implements TokenSource {
     }
 
     private String request() throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.openConnection();
-        try {
-            if (sockets != null && connection instanceof HttpsURLConnection https) {
-                https.setSSLSocketFactory(sockets);
-            }
-            connection.setConnectTimeout(limits.connectMs());
-            connection.setReadTimeout(limits.readMs());
-            connection.setRequestMethod("POST");
-            // The credentials are for this server only.
-            connection.setInstanceFollowRedirects(false);
-            connection.setUseCaches(false);
-            connection.setRequestProperty("Authorization", authorization);
-            connection.setRequestProperty("Accept", "application/json");
-            connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body.getBytes(UTF_8));
-            int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-                String message = shownUrl + " answers with the HTTP status " + status;
-                throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR
-                        ? new IOException(message)
-                        : new RefusedException(message);
-            }
-            try (InputStream answer = connection.getInputStream()) {
-                return token(answer.readNBytes(MAX_ANSWER_BYTES));
-            }
-        } finally {
-            connection.disconnect();
+        RestClient.Answer answer = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
+        int status = answer.status();
+        if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
+            String message = shownUrl + " answers with the HTTP status " + status;
+            throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR
+                    ? new IOException(message)
+                    : new RefusedException(message);
         }
+        return token(answer.body());
     }
 
     private String token(byte[] answer) throws RefusedException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.Durations;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.rest.RestClient;
 import io.barnabas.common.security.jaas.JaasEntry;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
 
 /** Chooses the source of tokens from a client's settings. */
@@ -69,9 +69,8 @@ final class TokenSources {
         String id = entry.required("clientId");
         String secret = entry.required("clientSecret");
         boolean encoded = Boolean.TRUE.equals(settings.get("sasl.oauthbearer.header.urlencode"));
-        String credentials =
-                encoded ? URLEncoder.encode(id, UTF_8) + ":" + URLEncoder.encode(secret, UTF_8) : id + ":" + secret;
-        return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
+        return RestClient.basic(
+                encoded ? URLEncoder.encode(id, UTF_8) + ":" + URLEncoder.encode(secret, UTF_8) : id + ":" + secret);
     }
 
     private static String body(JaasEntry entry) {

@@ -1,11 +1,14 @@
 package io.barnabas.common.security.tls;
 
+import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.Password;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +71,23 @@ public record TlsConfig(
                 (String) settings.get("ssl.trustmanager.algorithm"),
                 identification != null && !identification.isBlank(),
                 clientAuth == null ? ClientAuth.NONE : ClientAuth.valueOf(clientAuth.toUpperCase(Locale.ROOT)));
+    }
+
+    /**
+     * From the {@code ssl.*} settings of a client that have a prefix, such as {@code confluent.}; empty if there are none.
+     *
+     * @throws io.barnabas.common.config.ConfigException if a value is invalid
+     */
+    public static Optional<TlsConfig> withPrefix(String prefix, Map<String, ?> settings) {
+        Map<String, String> own = new HashMap<>();
+        settings.forEach((name, value) -> {
+            if (name.startsWith(prefix + "ssl.") && value != null) {
+                own.put(name.substring(prefix.length()), value.toString());
+            }
+        });
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(ConfigDef.of(TlsKeys.ofClients()).parse(own)));
     }
 
     @SuppressWarnings("unchecked")

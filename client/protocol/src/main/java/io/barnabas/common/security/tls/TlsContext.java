@@ -30,13 +30,6 @@ import javax.net.ssl.TrustManagerFactory;
 public final class TlsContext {
     private static final String REJECT_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
-    static {
-        // A handshake costs a server much more than a client. Kafka's clients never ask for a second one.
-        if (System.getProperty(REJECT_RENEGOTIATION) == null) {
-            System.setProperty(REJECT_RENEGOTIATION, "true");
-        }
-    }
-
     private final TlsConfig config;
     private final KeyStore keyStore;
     private final SSLContext context;
@@ -79,6 +72,10 @@ public final class TlsContext {
      * @throws ConfigException if the settings or the files cannot be used
      */
     public static TlsContext forServer(TlsConfig config) {
+        // A handshake costs a server much more than a client. Kafka's clients never ask for a second one.
+        if (System.getProperty(REJECT_RENEGOTIATION) == null) {
+            System.setProperty(REJECT_RENEGOTIATION, "true");
+        }
         return new TlsContext(config, true);
     }
 
