@@ -54,7 +54,7 @@ final class Connection {
     private SaslClientAuthenticator authenticator;
 
     private long loginDeadlineMs = Long.MAX_VALUE;
-    private long nextLoginMs = Long.MAX_VALUE;
+    private long reauthenticationMs = Long.MAX_VALUE;
 
     private Connection(
             Node node, InetSocketAddress address, SocketChannel channel, TlsChannel tls, Selector selector, long nowMs)
@@ -184,17 +184,17 @@ final class Connection {
         return authenticator;
     }
 
-    /** @param newNextLoginMs when the client must log in again; {@code Long.MAX_VALUE} for never */
-    void ready(long newNextLoginMs) {
+    /** @param newReauthenticationMs when the client must re-authenticate; {@code Long.MAX_VALUE} for never */
+    void ready(long newReauthenticationMs) {
         established = true;
         loginDeadlineMs = Long.MAX_VALUE;
-        nextLoginMs = newNextLoginMs;
+        reauthenticationMs = newReauthenticationMs;
         state = State.READY;
     }
 
-    /** Whether the client must log in again before it sends another request. */
+    /** Whether the client must re-authenticate before it sends another request. */
     boolean isLoginDue(long nowMs) {
-        return nextLoginMs <= nowMs;
+        return reauthenticationMs <= nowMs;
     }
 
     /** Closes the socket. {@link #takeInFlight} still returns the requests that were in flight. */

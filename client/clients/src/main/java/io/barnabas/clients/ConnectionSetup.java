@@ -91,8 +91,8 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
         }
     }
 
-    /** Logs in again if the session is about to end (KIP-368). Returns whether requests must wait for that. */
-    boolean renewLogin(Connection connection) {
+    /** Re-authenticates if the session is about to end (KIP-368). Returns whether requests must wait for that. */
+    boolean maybeReauthenticate(Connection connection) {
         if (logins == null || !connection.isLoginDue(clockMs.getAsLong())) {
             return false;
         }

@@ -18,7 +18,7 @@ import javax.security.sasl.SaslException;
 
 /** Logs connections in with SASL, and again before their sessions end (KIP-368). On the client's thread. */
 final class Logins implements AutoCloseable {
-    /** Share of a session's life after which the client logs in again. A random part spreads the clients. */
+    /** Share of a session's life after which the client re-authenticates. Jitter spreads the clients. */
     private static final double RENEWAL_FACTOR = 0.85;
 
     private static final double RENEWAL_JITTER = 0.1;

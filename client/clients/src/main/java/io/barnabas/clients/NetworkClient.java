@@ -58,7 +58,7 @@ public final class NetworkClient implements AutoCloseable {
         try {
             this.selector = Selector.open();
         } catch (IOException e) {
-            throw new UncheckedIOException("No selector", e);
+            throw new UncheckedIOException("Could not open a selector", e);
         }
         this.connections = new Connections(settings, bootstrap, selector, log);
         this.setup = new ConnectionSetup(
@@ -89,7 +89,7 @@ public final class NetworkClient implements AutoCloseable {
     public boolean ready(Node node) {
         if (connections.isReady(node.id())) {
             Connection connection = connections.get(node.id());
-            return !setup.renewLogin(connection)
+            return !setup.maybeReauthenticate(connection)
                     && Math.max(connection.inFlightCount(), connection.unwrittenCount()) < settings.maxInFlight();
         }
         connections.maybeConnect(node, nowMs());

@@ -151,8 +151,8 @@ final class SecurityConfigs {
                         key,
                         value,
                         "Class " + value
-                                + " could not be found. This client has the work of Kafka's own classes built in,"
-                                + " and loads no other ones. Remove the setting.");
+                                + " could not be found. Third-party plugins are not supported."
+                                + " Remove the setting.");
             }
         });
         return new ClientSecurity(

@@ -327,7 +327,7 @@ public final class KafkaServer {
                         new Step(
                                 "features",
                                 () -> ifMade(broker, made -> made.features().stop())),
-                        new Step("ways to the controller", () -> ifMade(broker, Broker::stopAsking)),
+                        new Step("controller connection", () -> ifMade(broker, Broker::stopAsking)),
                         new Step("links to brokers", () -> ifMade(links, NettyBrokerLinks::close)),
                         new Step("background threads", threads::stop),
                         new Step("metrics", monitoring::close),

@@ -51,7 +51,7 @@ final class BrokerSite implements Site {
             reply.accept(Response.text(404, "Not found. This broker has " + String.join(", ", pages.keySet()) + "."));
         } else if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             reply.accept(Response.text(405, "Only GET and HEAD are supported.", ALLOW_READ));
-        } else if (startsWork(request) && isForeign(request) && !"none".equals(request.header("Sec-Fetch-Site"))) {
+        } else if (startsWork(request) && isCrossOrigin(request) && !"none".equals(request.header("Sec-Fetch-Site"))) {
             reply.accept(
                     Response.text(403, "Another web site cannot start this. Open the console, and start it there."));
         } else {
@@ -67,7 +67,7 @@ final class BrokerSite implements Site {
     private static void handleChange(Site change, Request request, Consumer<Response> reply) {
         if (!request.method().equals("POST")) {
             reply.accept(Response.text(405, "Only POST is supported.", ALLOW_POST));
-        } else if (isForeign(request)) {
+        } else if (isCrossOrigin(request)) {
             reply.accept(
                     Response.text(
                             403,
@@ -78,14 +78,14 @@ final class BrokerSite implements Site {
     }
 
     /**
-     * Whether a browser sends the request for a page of another server.
+     * Whether this is a cross-origin request of a browser. This check protects against CSRF.
      *
      * <p>A browser adds the user's password or certificate also to requests that foreign pages make. SameSite does not help,
-     * because there are no cookies. So a change needs a secret token, which only the page that shows the change has, and which
+     * because there are no cookies. So a change needs a CSRF token, which only the page that shows the change has, and which
      * foreign pages cannot read. This check is the second barrier: pages cannot forge these headers. Old browsers and other
      * clients send neither of them, and depend on the token.
      */
-    private static boolean isForeign(Request request) {
+    private static boolean isCrossOrigin(Request request) {
         String site = request.header("Sec-Fetch-Site");
         if (site != null) {
             return !site.equals("same-origin");

@@ -41,7 +41,7 @@ final class CertificateProbe {
         } catch (IOException e) {
             probe.forAnotherName = isAboutName(e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has TLS", e);
+            throw new IllegalStateException("The JDK does not support TLS", e);
         }
         return probe;
     }

@@ -155,7 +155,7 @@ public final class AvroConverter implements Converter {
         } catch (ClassCastException | AvroRuntimeException | RecordFormatException e) {
             throw new DataException("A record for topic " + topic + " does not fit its schema: " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new UncheckedIOException("Memory can be written", e);
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
     }
 

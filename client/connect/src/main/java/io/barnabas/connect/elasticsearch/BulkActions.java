@@ -119,7 +119,7 @@ final class BulkActions {
             }
             out.writeRaw('\n');
         } catch (IOException e) {
-            throw new UncheckedIOException("Writing to memory failed", e);
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
         return lines.toByteArray();
     }

@@ -36,14 +36,14 @@ final class ProtobufCompatibility {
     }
 
     /** Each list has the imports of a schema, and then the schema itself, all with full names. */
-    static List<String> reasons(List<FileDescriptorProto> reader, List<FileDescriptorProto> writer) {
-        FileDescriptorProto ours = reader.get(reader.size() - 1);
-        FileDescriptorProto theirs = writer.get(writer.size() - 1);
-        if (!ours.getPackage().equals(theirs.getPackage())) {
+    static List<String> reasons(List<FileDescriptorProto> readerFiles, List<FileDescriptorProto> writerFiles) {
+        FileDescriptorProto reader = readerFiles.get(readerFiles.size() - 1);
+        FileDescriptorProto writer = writerFiles.get(writerFiles.size() - 1);
+        if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of(
-                    "the package is '" + ours.getPackage() + "', but the records have '" + theirs.getPackage() + "'");
+                    "the package is '" + reader.getPackage() + "', but the records have '" + writer.getPackage() + "'");
         }
-        return new ProtobufCompatibility(reader, writer).compareFiles(ours, theirs);
+        return new ProtobufCompatibility(readerFiles, writerFiles).compareFiles(reader, writer);
     }
 
     private static Map<String, DescriptorProto> messages(List<FileDescriptorProto> files) {
@@ -60,10 +60,10 @@ final class ProtobufCompatibility {
         }
     }
 
-    private List<String> compareFiles(FileDescriptorProto ours, FileDescriptorProto theirs) {
-        Set<String> ourNames = messages(List.of(ours)).keySet();
-        messages(List.of(theirs)).forEach((name, message) -> {
-            if (ourNames.contains(name)) {
+    private List<String> compareFiles(FileDescriptorProto reader, FileDescriptorProto writer) {
+        Set<String> readerNames = messages(List.of(reader)).keySet();
+        messages(List.of(writer)).forEach((name, message) -> {
+            if (readerNames.contains(name)) {
                 compareLater(name);
             } else if (!Normalizer.isMapEntry(message)) {
                 reasons.add("the message " + name.substring(1) + " is missing");
@@ -77,84 +77,91 @@ final class ProtobufCompatibility {
     }
 
     private void compareLater(String name) {
-        DescriptorProto theirs = writerMessages.get(name);
-        if (theirs != null && !Normalizer.isMapEntry(theirs) && readerMessages.containsKey(name) && seen.add(name)) {
+        DescriptorProto writer = writerMessages.get(name);
+        if (writer != null && !Normalizer.isMapEntry(writer) && readerMessages.containsKey(name) && seen.add(name)) {
             toCompare.add(name);
         }
     }
 
-    private void compareMessages(String message, DescriptorProto ours, DescriptorProto theirs) {
-        Map<Integer, FieldDescriptorProto> ourFields = byNumber(ours);
-        Map<Integer, FieldDescriptorProto> theirFields = byNumber(theirs);
-        Set<String> ourOneOfs = oneOfs(ours);
-        for (FieldDescriptorProto their : theirFields.values()) {
-            FieldDescriptorProto our = ourFields.get(their.getNumber());
-            if (our != null) {
-                compareFields(name(message, our), our, their);
-            } else if (their.getLabel() == Label.LABEL_REQUIRED) {
-                reasons.add(name(message, their) + " is required in the records, but was removed");
+    private void compareMessages(String message, DescriptorProto reader, DescriptorProto writer) {
+        Map<Integer, FieldDescriptorProto> readerFields = byNumber(reader);
+        Map<Integer, FieldDescriptorProto> writerFields = byNumber(writer);
+        Set<String> readerOneOfs = oneOfs(reader);
+        for (FieldDescriptorProto writerField : writerFields.values()) {
+            FieldDescriptorProto readerField = readerFields.get(writerField.getNumber());
+            if (readerField != null) {
+                compareFields(name(message, readerField), readerField, writerField);
+            } else if (writerField.getLabel() == Label.LABEL_REQUIRED) {
+                reasons.add(name(message, writerField) + " is required in the records, but was removed");
             }
             // A reader cannot tell a removed member of a oneof from no member.
-            String oneOf = oneOf(theirs, their);
-            if (ourOneOfs.contains(oneOf) && (our == null || !oneOf(ours, our).equals(oneOf))) {
-                reasons.add(name(message, their) + " was removed from the oneof '" + oneOf + "'");
+            String oneOf = oneOf(writer, writerField);
+            if (readerOneOfs.contains(oneOf)
+                    && (readerField == null || !oneOf(reader, readerField).equals(oneOf))) {
+                reasons.add(name(message, writerField) + " was removed from the oneof '" + oneOf + "'");
             }
         }
-        for (FieldDescriptorProto our : ourFields.values()) {
-            if (our.getLabel() == Label.LABEL_REQUIRED && !theirFields.containsKey(our.getNumber())) {
-                reasons.add(name(message, our) + " is required, but records may lack it");
+        for (FieldDescriptorProto readerField : readerFields.values()) {
+            if (readerField.getLabel() == Label.LABEL_REQUIRED && !writerFields.containsKey(readerField.getNumber())) {
+                reasons.add(name(message, readerField) + " is required, but records may lack it");
             }
         }
-        checkMovesIntoOneOfs(message, ours, theirs, theirFields);
+        checkMovesIntoOneOfs(message, reader, writer, writerFields);
     }
 
     /** Records may have several of the fields that a oneof combines. A reader would lose all but one. */
     private void checkMovesIntoOneOfs(
             String message,
-            DescriptorProto ours,
-            DescriptorProto theirs,
-            Map<Integer, FieldDescriptorProto> theirFields) {
+            DescriptorProto reader,
+            DescriptorProto writer,
+            Map<Integer, FieldDescriptorProto> writerFields) {
         Map<String, String> origins = new HashMap<>();
-        oneOfs(theirs).forEach(oneOf -> origins.put(oneOf, oneOf));
-        for (FieldDescriptorProto our : ours.getFieldList()) {
-            FieldDescriptorProto their = theirFields.get(our.getNumber());
-            if (our.hasOneofIndex() && their != null) {
-                String origin = their.hasOneofIndex() ? oneOf(theirs, their) : "field " + their.getNumber();
-                if (!origins.computeIfAbsent(oneOf(ours, our), oneOf -> origin).equals(origin)) {
-                    reasons.add(name(message, our) + " was moved into the oneof '" + oneOf(ours, our)
+        oneOfs(writer).forEach(oneOf -> origins.put(oneOf, oneOf));
+        for (FieldDescriptorProto readerField : reader.getFieldList()) {
+            FieldDescriptorProto writerField = writerFields.get(readerField.getNumber());
+            if (readerField.hasOneofIndex() && writerField != null) {
+                String origin =
+                        writerField.hasOneofIndex() ? oneOf(writer, writerField) : "field " + writerField.getNumber();
+                if (!origins.computeIfAbsent(oneOf(reader, readerField), oneOf -> origin)
+                        .equals(origin)) {
+                    reasons.add(name(message, readerField) + " was moved into the oneof '" + oneOf(reader, readerField)
                             + "', which combines existing fields. Records may have several of them");
                 }
             }
         }
     }
 
-    private void compareFields(String name, FieldDescriptorProto our, FieldDescriptorProto their) {
-        DescriptorProto ourEntry = mapEntry(readerMessages, our);
-        DescriptorProto theirEntry = mapEntry(writerMessages, their);
-        if (ourEntry != null && theirEntry != null) {
-            compareTypes("the key of " + name, ourEntry.getField(0), theirEntry.getField(0));
-            compareTypes("the value of " + name, ourEntry.getField(1), theirEntry.getField(1));
-        } else if (ourEntry != null || theirEntry != null) {
-            reasons.add(name + " is " + (ourEntry == null ? "not " : "") + "a map, unlike in the records");
+    private void compareFields(String name, FieldDescriptorProto readerField, FieldDescriptorProto writerField) {
+        DescriptorProto readerEntry = mapEntry(readerMessages, readerField);
+        DescriptorProto writerEntry = mapEntry(writerMessages, writerField);
+        if (readerEntry != null && writerEntry != null) {
+            compareTypes("the key of " + name, readerEntry.getField(0), writerEntry.getField(0));
+            compareTypes("the value of " + name, readerEntry.getField(1), writerEntry.getField(1));
+        } else if (readerEntry != null || writerEntry != null) {
+            reasons.add(name + " is " + (readerEntry == null ? "not " : "") + "a map, unlike in the records");
         } else {
-            compareTypes(name, our, their);
+            compareTypes(name, readerField, writerField);
             // Confluent's registry accepts any change from or to a field without a label.
-            boolean isNumber = !our.getType().equals(Type.TYPE_GROUP)
-                    && !Set.of(Type.TYPE_BYTES, Type.TYPE_MESSAGE).contains(encoding(our));
-            if (isNumber && our.hasLabel() && their.hasLabel() && our.getLabel() != their.getLabel()) {
-                reasons.add(name + " is " + ProtoParser.keyword(our.getLabel())
+            boolean isNumber = !readerField.getType().equals(Type.TYPE_GROUP)
+                    && !Set.of(Type.TYPE_BYTES, Type.TYPE_MESSAGE).contains(encoding(readerField));
+            if (isNumber
+                    && readerField.hasLabel()
+                    && writerField.hasLabel()
+                    && readerField.getLabel() != writerField.getLabel()) {
+                reasons.add(name + " is " + ProtoParser.keyword(readerField.getLabel())
                         + ", unlike in the records. Only strings, bytes and messages allow this");
             }
         }
     }
 
-    private void compareTypes(String name, FieldDescriptorProto our, FieldDescriptorProto their) {
-        boolean isMessage = our.getType() == Type.TYPE_MESSAGE || our.getType() == Type.TYPE_GROUP;
-        if (encoding(our) != encoding(their) || (isMessage && !our.getTypeName().equals(their.getTypeName()))) {
-            reasons.add(name + " has the type " + ProtoPrinter.type(our) + ", but the records have "
-                    + ProtoPrinter.type(their));
+    private void compareTypes(String name, FieldDescriptorProto readerField, FieldDescriptorProto writerField) {
+        boolean isMessage = readerField.getType() == Type.TYPE_MESSAGE || readerField.getType() == Type.TYPE_GROUP;
+        if (encoding(readerField) != encoding(writerField)
+                || (isMessage && !readerField.getTypeName().equals(writerField.getTypeName()))) {
+            reasons.add(name + " has the type " + ProtoPrinter.type(readerField) + ", but the records have "
+                    + ProtoPrinter.type(writerField));
         } else if (isMessage) {
-            compareLater(our.getTypeName());
+            compareLater(readerField.getTypeName());
         }
     }
 

@@ -42,7 +42,7 @@ public final class AvroJson {
         } catch (JsonProcessingException e) {
             throw new RecordFormatException("The text is not JSON: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new UncheckedIOException("Memory can be written", e);
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
         return bytes.toByteArray();
     }

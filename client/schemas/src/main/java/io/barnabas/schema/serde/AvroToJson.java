@@ -29,7 +29,7 @@ final class AvroToJson {
         try (JsonGenerator json = JSON.createGenerator(text)) {
             new AvroToJson(input, json).write(schema);
         } catch (IOException e) {
-            throw new UncheckedIOException("Memory can be written", e);
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
         return text.toString();
     }

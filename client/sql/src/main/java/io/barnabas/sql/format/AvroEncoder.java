@@ -25,7 +25,7 @@ final class AvroEncoder {
         try {
             encoder.write(record, row, "");
         } catch (IOException e) {
-            throw new UncheckedIOException("Memory can be written", e);
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
         return encoder.bytes.toByteArray();
     }

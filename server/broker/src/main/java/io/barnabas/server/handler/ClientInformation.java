@@ -4,7 +4,7 @@ import io.barnabas.common.ClientText;
 
 /** The name and version of the client's software (KIP-511). */
 public record ClientInformation(String softwareName, String softwareVersion) {
-    /** For clients that have not told. */
+    /** The client sent no software name. */
     public static final ClientInformation UNKNOWN = new ClientInformation("unknown", "unknown");
 
     /** Both are shortened: a client sends them before its login, and the metrics keep them. */

@@ -18,7 +18,7 @@ public final class SaslHandshakeHandler implements RequestHandler<SaslHandshakeR
     @Override
     public void handle(RequestContext context, SaslHandshakeRequestData request) {
         SaslServerAuthenticator login = context.login();
-        if (login == null || login.isExchanging() || login.isComplete() && !login.mayRepeat()) {
+        if (login == null || login.isExchanging() || login.isComplete() && !login.mayReauthenticate()) {
             context.respond(new SaslHandshakeResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
             return;
         }

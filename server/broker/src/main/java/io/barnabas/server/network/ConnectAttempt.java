@@ -23,10 +23,10 @@ import javax.net.ssl.SSLEngine;
 final class ConnectAttempt {
     /** For one request of a login. */
     private static final long LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-    /** The lower and upper bound of the fraction of a login's lifetime after which the link logs in again. */
-    private static final double MIN_REPETITION = 0.85;
+    /** The lower and upper bound of the fraction of a login's lifetime after which the link re-authenticates. */
+    private static final double MIN_LIFETIME_SHARE = 0.85;
 
-    private static final double MAX_REPETITION = 0.95;
+    private static final double MAX_LIFETIME_SHARE = 0.95;
 
     private final NettyBrokerLinks links;
     private final NettyBrokerLink link;
@@ -158,7 +158,7 @@ final class ConnectAttempt {
     /** The other broker closes the connection if the login has expired. */
     private void repeatLater(long lifetimeMs) {
         if (lifetimeMs > 0) {
-            double part = ThreadLocalRandom.current().nextDouble(MIN_REPETITION, MAX_REPETITION);
+            double part = ThreadLocalRandom.current().nextDouble(MIN_LIFETIME_SHARE, MAX_LIFETIME_SHARE);
             link.loop().schedule(this::repeat, (long) (lifetimeMs * part), TimeUnit.MILLISECONDS);
         }
     }
@@ -177,7 +177,7 @@ final class ConnectAttempt {
 
                     @Override
                     public void onRefused(String reason) {
-                        link.onRefused(current, "repeated login failed: " + reason);
+                        link.onRefused(current, "re-authentication failed: " + reason);
                     }
                 })
                 .start(endPoint.host());

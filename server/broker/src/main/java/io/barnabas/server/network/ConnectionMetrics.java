@@ -56,22 +56,22 @@ final class ConnectionMetrics {
         sameCipher = join("cipher", session.getCipherSuite(), "protocol", session.getProtocol());
     }
 
-    /** @param canRepeat whether the client knows how to log in again before the login expires */
-    void onLogin(boolean canRepeat) {
+    /** @param canReauthenticate whether the client knows how to re-authenticate before the login expires */
+    void onLogin(boolean canReauthenticate) {
         processor.logins.mark();
-        if (!canRepeat) {
+        if (!canReauthenticate) {
             processor.finalLogins.mark();
         }
     }
 
-    /** A client that was logged in has done so again. */
-    void onRepeatedLogin(long durationNs) {
-        processor.repeatedLogins.mark();
-        processor.repeatedLoginMs.update(TimeUnit.NANOSECONDS.toMillis(durationNs));
+    /** A client has re-authenticated (KIP-368). */
+    void onReauthentication(long durationNs) {
+        processor.reauthentications.mark();
+        processor.reauthenticationMs.update(TimeUnit.NANOSECONDS.toMillis(durationNs));
     }
 
     void onFailedLogin(boolean again) {
-        (again ? processor.failedRepeatedLogins : processor.failedLogins).mark();
+        (again ? processor.failedReauthentications : processor.failedLogins).mark();
     }
 
     void onExpired() {

@@ -47,7 +47,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     private final FrameAccumulator accumulator;
     private final FrameReceiveAllocator receiveAllocator;
     private final Deque<PendingRequest> inFlight = new ArrayDeque<>();
-    /** Requests that wait until a repeated login is complete; null if there is none. */
+    /** Requests that wait until a re-authentication is complete; null if there is none. */
     private Deque<PendingRequest> held;
 
     private int nextCorrelationId;

@@ -128,7 +128,7 @@ final class LoginGate {
     }
 
     private void refuse(String reason, Runnable end) {
-        connection.metrics().onFailedLogin(login.isRepeated());
+        connection.metrics().onFailedLogin(login.isReauthentication());
         logFailure(reason);
         afterFailureDelay(end);
     }
@@ -145,15 +145,15 @@ final class LoginGate {
     /**
      * Counts a login that has succeeded since the last call.
      *
-     * @param canRepeat whether the client's form of the login lets it log in again
+     * @param canReauthenticate whether the client's form of the login lets it re-authenticate
      */
-    void countLogin(boolean canRepeat) {
+    void countLogin(boolean canReauthenticate) {
         if (login != null && login.successes() != countedLogins) {
             countedLogins = login.successes();
-            if (login.isRepeated()) {
-                connection.metrics().onRepeatedLogin(login.lastDurationNs());
+            if (login.isReauthentication()) {
+                connection.metrics().onReauthentication(login.lastDurationNs());
             } else {
-                connection.metrics().onLogin(canRepeat);
+                connection.metrics().onLogin(canReauthenticate);
                 connection.onAuthenticated();
             }
         }
@@ -202,7 +202,7 @@ final class LoginGate {
         }
         short api = frame.getShort(frame.readerIndex());
         if (login.isComplete() && api != ApiKeys.SASL_HANDSHAKE.id) {
-            throw new LoginFailedException("The login has expired, and the client did not log in again");
+            throw new LoginFailedException("The login has expired, and the client did not re-authenticate");
         }
         if (api == ApiKeys.SASL_HANDSHAKE.id) {
             next = frame.getShort(frame.readerIndex() + Short.BYTES) == 0 ? Next.TOKEN : Next.REQUEST;

@@ -32,9 +32,9 @@ final class ProcessorMetrics {
     final Histogram sentSizes = new Histogram(1);
     final Meter logins = meter("successful-authentication");
     final Meter failedLogins = meter("failed-authentication");
-    final Meter repeatedLogins = meter("successful-reauthentication");
-    final Histogram repeatedLoginMs = new Histogram(1);
-    final Meter failedRepeatedLogins = meter("failed-reauthentication");
+    final Meter reauthentications = meter("successful-reauthentication");
+    final Histogram reauthenticationMs = new Histogram(1);
+    final Meter failedReauthentications = meter("failed-reauthentication");
     /** Logins of clients that do not know how to repeat them (KIP-368). */
     final Meter finalLogins = new Meter("logins");
     /** Connections closed because their login had expired. */
@@ -73,7 +73,7 @@ final class ProcessorMetrics {
      */
     void register(Metrics metrics, MetricName name, IdleTime idleTime, int thread) {
         metrics.attribute(sentSizes);
-        metrics.attribute(repeatedLoginMs);
+        metrics.attribute(reauthenticationMs);
         Map<String, Gauge> attributes = new TreeMap<>();
         meters.forEach((event, meter) -> {
             metrics.attribute(meter);
@@ -87,10 +87,10 @@ final class ProcessorMetrics {
         attributes.put("request-size-max", () -> sentSizes.distribution().quantile(1));
         attributes.put(
                 "reauthentication-latency-avg",
-                () -> repeatedLoginMs.distribution().mean());
+                () -> reauthenticationMs.distribution().mean());
         attributes.put(
                 "reauthentication-latency-max",
-                () -> repeatedLoginMs.distribution().quantile(1));
+                () -> reauthenticationMs.distribution().quantile(1));
         attributes.put("successful-authentication-no-reauth-total", () -> (double) finalLogins.count());
         attributes.put("expired-connections-killed-count", () -> (double) expired.count());
         addThread(attributes, idleTime, thread);

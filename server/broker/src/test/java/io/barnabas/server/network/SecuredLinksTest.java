@@ -128,7 +128,7 @@ class SecuredLinksTest {
         BiConsumer<RequestContext, ApiMessage> authenticate = (context, request) -> {
             context.login().evaluate(((SaslAuthenticateRequestData) request).authBytes(), Runnable::run, step -> {});
             logins.add(context.connectionId());
-            long lifetimeMs = context.login().isRepeated() ? 60_000 : 20;
+            long lifetimeMs = context.login().isReauthentication() ? 60_000 : 20;
             context.respond(new SaslAuthenticateResponseData().setSessionLifetimeMs(lifetimeMs));
         };
         try (TestSocketServer peer = new TestSocketServer.Builder()

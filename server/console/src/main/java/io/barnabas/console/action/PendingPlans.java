@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Plans that wait for their users' confirmation, each under a secret token. So exactly what a user has seen happens, and only
+ * Plans that wait for their users' confirmation, each under a CSRF token. So exactly what a user has seen happens, and only
  * once. Thread-safe.
  */
 final class PendingPlans {

@@ -17,7 +17,7 @@ final class GroupLags {
 
     private final Supplier<Collection<String>> ids;
     private final Function<Collection<String>, Map<String, List<GroupOffset>>> committed;
-    private final Turns turns = new Turns(MAX_GROUPS);
+    private final RoundRobin roundRobin = new RoundRobin(MAX_GROUPS);
     private final Map<String, Double> lags = new HashMap<>();
 
     /**
@@ -38,7 +38,7 @@ final class GroupLags {
     Map<String, Double> update(ToLongFunction<TopicPartition> ends) {
         Collection<String> present = ids.get();
         lags.keySet().retainAll(present);
-        List<String> now = turns.next(present, id -> 1);
+        List<String> now = roundRobin.next(present, id -> 1);
         now.forEach(lags::remove);
         committed.apply(now).forEach((id, offsets) -> {
             List<GroupOffset> known = offsets.stream()

@@ -28,7 +28,7 @@ final class TopicRates {
     private final Supplier<MetadataImage> metadata;
     private final Function<Collection<TopicPartition>, Map<TopicPartition, Long>> ends;
     private final Time time;
-    private final Turns turns = new Turns(MAX_PARTITIONS);
+    private final RoundRobin roundRobin = new RoundRobin(MAX_PARTITIONS);
     private Map<String, Reading> readings = new HashMap<>();
 
     /**
@@ -58,7 +58,7 @@ final class TopicRates {
         Map<String, Reading> present = new HashMap<>();
         image.forEachTopic(topic -> present.put(topic.name(), readings.getOrDefault(topic.name(), NONE)));
         readings = present;
-        read(image, turns.next(present.keySet(), name -> image.topic(name).partitionCount()));
+        read(image, roundRobin.next(present.keySet(), name -> image.topic(name).partitionCount()));
         Map<String, Double> rates = new HashMap<>();
         readings.forEach((name, reading) -> {
             if (!Double.isNaN(reading.rate())) {

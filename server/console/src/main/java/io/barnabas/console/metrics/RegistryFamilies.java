@@ -87,7 +87,7 @@ final class RegistryFamilies {
                 + (name.name().isEmpty() ? "" : ",name=" + name.name());
     }
 
-    /** Texts have no sample. */
+    /** Skips gauges whose value is a string. */
     private static void writeGauge(Series series, SampleBuffer out) {
         Object value = ((Gauge) series.metric()).value();
         if (value instanceof Number number) {

@@ -67,7 +67,7 @@ final class StoredPassword {
         try {
             return MessageDigest.getInstance("MD5").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has MD5", e);
+            throw new IllegalStateException("The JDK does not support MD5", e);
         }
     }
 }

@@ -6,8 +6,8 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
+import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
-import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.service.RegistryException;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class RegistrySite implements Site, AutoCloseable {
     private static final long IDLE_S = 30;
 
     private final Router router;
-    private final WebPages webPages;
+    private final Cors cors;
     /** Null if no login is necessary. */
     private final Users users;
 
@@ -40,9 +40,9 @@ final class RegistrySite implements Site, AutoCloseable {
     /** They may wait for an election. Requests that only read must not wait for them. */
     private final ThreadPoolExecutor changers = newThreads("registry-changes");
 
-    RegistrySite(Router router, WebPages webPages, Users users) {
+    RegistrySite(Router router, Cors cors, Users users) {
         this.router = router;
-        this.webPages = webPages;
+        this.cors = cors;
         this.users = users;
     }
 
@@ -68,7 +68,7 @@ final class RegistrySite implements Site, AutoCloseable {
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         try {
             (isRead ? readers : changers)
-                    .execute(() -> reply.accept(respond(request).withHeaders(webPages.headers(request))));
+                    .execute(() -> reply.accept(respond(request).withHeaders(cors.headers(request))));
         } catch (RejectedExecutionException e) {
             reply.accept(refusal(503, "Too many requests wait. Try again in a second.")
                     .withHeaders(Map.of("Retry-After", "1")));
@@ -86,12 +86,12 @@ final class RegistrySite implements Site, AutoCloseable {
 
     /** The response to a request that gets no thread, or null. Does not block. */
     private Response unlessAdmitted(Request request) {
-        String refusal = webPages.refusal(request);
+        String refusal = cors.refusal(request);
         if (refusal != null) {
             return refusal(403, refusal);
         }
-        if (webPages.isQuestion(request)) {
-            return Response.text(200, "", webPages.headers(request));
+        if (cors.isPreflight(request)) {
+            return Response.text(200, "", cors.headers(request));
         }
         if (users != null && !users.accept(request.header("Authorization"))) {
             return refusal(401, "Unauthorized")

@@ -4,8 +4,8 @@ import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.HttpLimits;
 import io.barnabas.http.HttpServer;
+import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
-import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.config.Listener;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.registry.election.Election;
@@ -36,7 +36,7 @@ public final class RestApi implements AutoCloseable {
         this.tls = config.listeners().stream().anyMatch(Listener::isSecure) ? TlsContext.forServer(config.tls()) : null;
         this.site = new RegistrySite(
                 router,
-                new WebPages(config.allowedOrigin(), config.allowedMethods(), ownNames()),
+                new Cors(config.allowedOrigin(), config.allowedMethods(), ownNames()),
                 config.needsLogin() ? Users.ofRealm(config.realm(), config.roles()) : null);
     }
 

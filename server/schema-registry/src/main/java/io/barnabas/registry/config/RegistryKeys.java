@@ -16,7 +16,7 @@ import java.util.List;
 
 /** The settings that have an effect. */
 final class RegistryKeys {
-    /** Before the settings of its Kafka clients. */
+    /** Prefix of the Kafka client settings. */
     static final String STORE = "kafkastore.";
 
     static final String BOOTSTRAP_SERVERS = STORE + "bootstrap.servers";

@@ -113,7 +113,7 @@ final class ElectionProtocol implements GroupProtocol {
         try {
             return JSON.writeValueAsBytes(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A tree can be written", e);
+            throw new IllegalStateException("Could not serialize JSON", e);
         }
     }
 

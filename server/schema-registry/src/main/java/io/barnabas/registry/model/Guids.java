@@ -77,7 +77,7 @@ public final class Guids {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has MD5", e);
+            throw new IllegalStateException("The JDK does not support MD5", e);
         }
     }
 }

@@ -116,7 +116,7 @@ public record Change(byte[] key, byte[] value) {
         try {
             return JSON.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A tree can be written", e);
+            throw new IllegalStateException("Could not serialize JSON", e);
         }
     }
 

@@ -29,12 +29,12 @@ final class KafkaTopic implements Topic {
     }
 
     @Override
-    public Numbers position() {
+    public ProducerSequence position() {
         return position.next();
     }
 
     @Override
-    public boolean append(Numbers at, List<Change> changes, long timeoutMs) {
+    public boolean append(ProducerSequence at, List<Change> changes, long timeoutMs) {
         return writer.append(at, changes, timeoutMs);
     }
 

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How far the topic has been read, and the numbers that the next append has to continue. Thread-safe. */
+/** How far the topic has been read, and the sequence number of the next append. Thread-safe. */
 final class ReadPosition {
     /**
      * All registries of this kind write as the same idempotent producer. So the leader of the partition accepts a batch only if
@@ -18,12 +18,12 @@ final class ReadPosition {
     static final long PRODUCER_ID = 0x73_63_68_65_6d_61_73L;
 
     private long offset;
-    private Numbers next = new Numbers((short) 0, 0);
+    private ProducerSequence next = new ProducerSequence((short) 0, 0);
     private Append append;
 
     /** A batch that is being written, until it is read. */
-    private record Append(Numbers numbers, List<Change> changes, Boolean[] isOurs) {
-        /** Two registries can write different batches with the same numbers. The leader accepts only one. */
+    private record Append(ProducerSequence sequence, List<Change> changes, Boolean[] isOurs) {
+        /** Two registries can write different batches with the same sequence number. The leader accepts only one. */
         void onRead(List<Change> read) {
             boolean isEqual = read.size() == changes.size();
             Iterator<Change> written = changes.iterator();
@@ -42,7 +42,7 @@ final class ReadPosition {
         return offset;
     }
 
-    synchronized Numbers next() {
+    synchronized ProducerSequence next() {
         return next;
     }
 
@@ -55,9 +55,9 @@ final class ReadPosition {
     synchronized void onBatch(RecordBatch batch, List<Change> records) {
         offset = batch.nextOffset();
         if (batch.producerId() == PRODUCER_ID) {
-            Numbers numbers = new Numbers(batch.producerEpoch(), batch.baseSequence());
-            next = new Numbers(batch.producerEpoch(), Sequences.increment(batch.lastSequence(), 1));
-            if (append != null && append.numbers().equals(numbers)) {
+            ProducerSequence sequence = new ProducerSequence(batch.producerEpoch(), batch.baseSequence());
+            next = new ProducerSequence(batch.producerEpoch(), Sequences.increment(batch.lastSequence(), 1));
+            if (append != null && append.sequence().equals(sequence)) {
                 append.onRead(records);
             }
         }
@@ -69,8 +69,8 @@ final class ReadPosition {
         waitUntil(() -> offset >= endOffset, timeoutMs);
     }
 
-    synchronized void begin(Numbers numbers, List<Change> changes) {
-        append = new Append(numbers, changes, new Boolean[1]);
+    synchronized void begin(ProducerSequence sequence, List<Change> changes) {
+        append = new Append(sequence, changes, new Boolean[1]);
     }
 
     /** Waits until the batch of {@link #begin} has been read, and returns whether it is the one that this process has written. */
@@ -79,15 +79,15 @@ final class ReadPosition {
         return append.isOurs()[0];
     }
 
-    /** Whether a batch with the numbers of {@link #begin} has been read. */
+    /** Whether a batch with the sequence number of {@link #begin} has been read. */
     synchronized boolean isAppendRead() {
         return append.isOurs()[0] != null;
     }
 
-    /** Starts new numbers if these are still the next ones: the leader has refused them, so it does not know the last batch. */
-    synchronized void restartNumbers(Numbers refused) {
+    /** Starts a new epoch if this sequence number is still the next one: the leader has refused it, so it does not know the last batch. */
+    synchronized void bumpEpoch(ProducerSequence refused) {
         if (next.equals(refused)) {
-            next = new Numbers((short) (refused.epoch() + 1), 0);
+            next = new ProducerSequence((short) (refused.epoch() + 1), 0);
         }
     }
 

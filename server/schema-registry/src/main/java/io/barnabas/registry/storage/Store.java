@@ -175,7 +175,7 @@ public final class Store implements AutoCloseable {
             long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
             while (true) {
                 catchUpLocked(leftMs(deadlineNs));
-                Numbers position = topic.position();
+                ProducerSequence position = topic.position();
                 Decision<T> decision = decider.decide();
                 if (decision.changes().isEmpty()
                         || topic.append(position, complete(decision.changes()), leftMs(deadlineNs))) {

@@ -20,7 +20,7 @@ interface Topic extends AutoCloseable {
     void catchUp(long timeoutMs);
 
     /** Identifies what has been read. */
-    Numbers position();
+    ProducerSequence position();
 
     /**
      * Appends records, and waits until they have been read.
@@ -30,7 +30,7 @@ interface Topic extends AutoCloseable {
      * @throws io.barnabas.clients.errors.TimeoutException if it is unknown whether the records were or will be written
      * @throws io.barnabas.common.protocol.ApiException if they cannot be written
      */
-    boolean append(Numbers position, List<Change> changes, long timeoutMs);
+    boolean append(ProducerSequence position, List<Change> changes, long timeoutMs);
 
     @Override
     void close();

@@ -24,13 +24,13 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Appends to the topic if nothing was appended since it was read. For one thread at a time.
  *
- * <p>A batch is sent again until the topic shows whether it was written, because its numbers prevent a second copy. So a lost
+ * <p>A batch is sent again until the topic shows whether it was written, because its sequence number prevents a duplicate. So a lost
  * connection or a new leader does no harm.
  */
 final class TopicWriter implements AutoCloseable {
     private static final short ALL_REPLICAS = -1;
     private static final long RETRY_PAUSE_MS = 50;
-    /** The leader refuses the numbers of the batch, and has not appended it. */
+    /** The leader refuses the sequence number of the batch, and has not appended it. */
     private static final Set<Errors> REFUSALS = EnumSet.of(
             Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
             Errors.DUPLICATE_SEQUENCE_NUMBER,
@@ -78,26 +78,26 @@ final class TopicWriter implements AutoCloseable {
     /**
      * Appends records as one batch. They have been applied when this returns true.
      *
-     * @param numbers the next ones of the position at which the records were decided
+     * @param at the position at which the records were decided
      * @return false if another registry has written in the meantime
      * @throws TimeoutException if it is unknown whether the records were or will be written
      * @throws ApiException if they cannot be written
      */
-    boolean append(Numbers numbers, List<Change> changes, long timeoutMs) {
+    boolean append(ProducerSequence at, List<Change> changes, long timeoutMs) {
         long deadlineMs = client.nowMs() + timeoutMs;
-        MemoryRecords batch = batch(numbers, changes);
-        position.begin(numbers, changes);
+        MemoryRecords batch = batch(at, changes);
+        position.begin(at, changes);
         while (true) {
             Errors error = send(batch, leftMs(deadlineMs));
             if (error == Errors.NONE || position.isAppendRead()) {
                 return position.awaitAppend(leftMs(deadlineMs));
             }
-            if (isRefusal(error, numbers)) {
+            if (isRefusal(error, at)) {
                 catchUp(leftMs(deadlineMs));
                 if (position.isAppendRead()) {
                     return position.awaitAppend(0);
                 }
-                position.restartNumbers(numbers);
+                position.bumpEpoch(at);
                 return false;
             }
             client.forgetLeader();
@@ -106,13 +106,13 @@ final class TopicWriter implements AutoCloseable {
     }
 
     /** A leader that does not know the producer any more may wait for its earlier batches. */
-    private static boolean isRefusal(Errors error, Numbers numbers) {
-        return REFUSALS.contains(error) || error == Errors.NOT_ENOUGH_REPLICAS && numbers.sequence() > 0;
+    private static boolean isRefusal(Errors error, ProducerSequence at) {
+        return REFUSALS.contains(error) || error == Errors.NOT_ENOUGH_REPLICAS && at.sequence() > 0;
     }
 
-    private static MemoryRecords batch(Numbers numbers, List<Change> changes) {
+    private static MemoryRecords batch(ProducerSequence at, List<Change> changes) {
         RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE)
-                .producerState(ReadPosition.PRODUCER_ID, numbers.epoch(), numbers.sequence());
+                .producerState(ReadPosition.PRODUCER_ID, at.epoch(), at.sequence());
         long nowMs = Time.SYSTEM.milliseconds();
         for (Change change : changes) {
             builder.append(nowMs, change.key(), change.value());

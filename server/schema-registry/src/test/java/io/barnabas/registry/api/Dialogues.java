@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
-import io.barnabas.registry.access.WebPages;
+import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.election.Identity;
 import io.barnabas.registry.election.Leader;
 import io.barnabas.registry.model.Content;
@@ -53,7 +53,7 @@ abstract class Dialogues {
                 new Settings(store, CompatibilityLevel.BACKWARD, false, true));
         new MetadataRoutes("cluster", "group").addTo(router);
         router.complete();
-        return new RegistrySite(router, new WebPages("", "", new HostNames(List.of())), null);
+        return new RegistrySite(router, new Cors("", "", new HostNames(List.of())), null);
     }
 
     @AfterEach

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.http.Request;
+import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
-import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.client.SchemaRegistryClient;
@@ -78,7 +78,7 @@ class RestApiTest {
     void shouldRefuseStrangersWithoutAPlaceInTheQueue() {
         // Given a site whose queues take nothing, as if they were full
         RegistrySite site =
-                new RegistrySite(new Router(), new WebPages("", "", null), Users.ofRealm("Registry", List.of("admin")));
+                new RegistrySite(new Router(), new Cors("", "", null), Users.ofRealm("Registry", List.of("admin")));
         site.close();
         List<Integer> statuses = new ArrayList<>();
 

@@ -50,12 +50,12 @@ public final class MemoryTopic implements Topic {
     public void catchUp(long timeoutMs) {}
 
     @Override
-    public Numbers position() {
-        return new Numbers((short) 0, sequence);
+    public ProducerSequence position() {
+        return new ProducerSequence((short) 0, sequence);
     }
 
     @Override
-    public boolean append(Numbers position, List<Change> changes, long timeoutMs) {
+    public boolean append(ProducerSequence position, List<Change> changes, long timeoutMs) {
         Runnable other = otherRegistry;
         otherRegistry = () -> {};
         other.run();

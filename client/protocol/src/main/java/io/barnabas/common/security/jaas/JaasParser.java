@@ -64,7 +64,7 @@ final class JaasParser {
         try {
             return tokens.nextToken();
         } catch (IOException e) {
-            throw new IllegalStateException("A string cannot fail to be read", e);
+            throw new IllegalStateException("Unexpected I/O error in an in-memory stream", e);
         }
     }
 

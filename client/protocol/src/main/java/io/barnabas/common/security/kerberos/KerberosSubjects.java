@@ -8,7 +8,7 @@ import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 
-/** Logs in by the JDK's Kerberos module, with a key tab or a ticket cache. */
+/** Logs in by the JDK's Kerberos module, with a keytab or a ticket cache. */
 public final class KerberosSubjects {
     private KerberosSubjects() {}
 

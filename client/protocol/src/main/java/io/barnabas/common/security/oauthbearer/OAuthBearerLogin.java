@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The login of a client with OAuth tokens. A login after the time of renewal gets a new token first. A connection logs in
- * again before its token expires (KIP-368), so there is always such a login in time, and no thread is needed.
+ * The login of a client with OAuth tokens. A login after the time of renewal gets a new token first. A connection
+ * re-authenticates before its token expires (KIP-368), so there is always such a login in time, and no thread is needed.
  */
 public final class OAuthBearerLogin implements SaslLogin {
     private static final String EXTENSION = "extension_";

@@ -36,7 +36,7 @@ public record TlsConfig(
         String trustManagerAlgorithm,
         boolean verifiesHostName,
         ClientAuth clientAuth) {
-    /** Whether a listener asks for the client's certificate. */
+    /** Whether a listener asks for the client's certificate (mTLS). */
     public enum ClientAuth {
         NONE,
         REQUESTED,

@@ -176,7 +176,7 @@ public final class TlsContext {
                 }
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("A loaded key store can be read", e);
+            throw new IllegalStateException("Could not read the loaded key store", e);
         }
         return certificates;
     }

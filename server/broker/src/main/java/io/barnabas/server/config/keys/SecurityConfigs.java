@@ -27,7 +27,7 @@ final class SecurityConfigs {
                     "connections.max.reauth.ms",
                     0L,
                     MEDIUM,
-                    "SASL clients must authenticate again within this time, milliseconds; 0 never."),
+                    "SASL clients must re-authenticate within this time, milliseconds; 0 never."),
             int64(
                             "delegation.token.expiry.check.interval.ms",
                             3_600_000L,

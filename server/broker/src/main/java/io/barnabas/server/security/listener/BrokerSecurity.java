@@ -58,7 +58,7 @@ public final class BrokerSecurity {
      * @throws ConfigException if a new one cannot be protected as its settings say
      */
     public synchronized Map<String, ListenerSecurity> listeners(KafkaConfig changed) {
-        // Apache's brokers and tools can store classes of others in ZooKeeper.
+        // Apache's brokers and tools can store names of third-party plugins in ZooKeeper.
         changed.throwIfRefused();
         Map<String, ListenerSecurity> protections = new LinkedHashMap<>();
         for (Listener listener : changed.listeners().listeners()) {

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class SaslServerAuthenticator {
     private static final Logger LOG = LoggerFactory.getLogger(SaslServerAuthenticator.class);
-    /** A client that logs in again more often than this is refused. */
-    private static final long MIN_REPETITION_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A client that re-authenticates more often than this is refused. */
+    private static final long MIN_REAUTHENTICATION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String BUSY = "Authentication failed: the broker has too many logins to check at the moment";
 
@@ -62,7 +62,7 @@ public final class SaslServerAuthenticator {
     /** Null if the credential cannot be revoked before it expires. */
     private BooleanSupplier revoked;
 
-    private boolean repeated;
+    private boolean isReauthentication;
     private int successes;
     private long lastStartNs;
     private long lastDurationNs;
@@ -105,15 +105,15 @@ public final class SaslServerAuthenticator {
     }
 
     /**
-     * Whether a client that is logged in may begin again. It may if its login expires, but not every second.
+     * Whether a client that is logged in may re-authenticate. It may if its login expires, but not every second.
      */
-    public boolean mayRepeat() {
-        return expires && (!repeated || time.nanoseconds() - lastStartNs >= MIN_REPETITION_NS);
+    public boolean mayReauthenticate() {
+        return expires && (!isReauthentication || time.nanoseconds() - lastStartNs >= MIN_REAUTHENTICATION_INTERVAL_NS);
     }
 
     /** Whether the last login followed another one on the same connection. */
-    public boolean isRepeated() {
-        return repeated;
+    public boolean isReauthentication() {
+        return isReauthentication;
     }
 
     /** How often the client has logged in. */
@@ -134,7 +134,7 @@ public final class SaslServerAuthenticator {
             state = State.FAILED;
             return false;
         }
-        repeated = mechanismName != null;
+        isReauthentication = mechanismName != null;
         lastStartNs = time.nanoseconds();
         mechanismName = wanted;
         mechanism = found;
@@ -208,7 +208,7 @@ public final class SaslServerAuthenticator {
             state = State.FAILED;
             return new Step(null, 0, "Authentication failed: no rule gives this name a principal");
         }
-        if (repeated && !newPrincipal.equals(principal)) {
+        if (isReauthentication && !newPrincipal.equals(principal)) {
             state = State.FAILED;
             return new Step(
                     null,
@@ -225,7 +225,7 @@ public final class SaslServerAuthenticator {
         return new Step(step.token(), lifetimeMs, null);
     }
 
-    /** The login ends with its credential, and earlier if clients must log in again. */
+    /** The login ends with its credential, and earlier if clients must re-authenticate. */
     private long lifetimeMs(Long credentialExpiresMs) {
         long maxMs = mechanism.maxReauthMs() > 0 ? mechanism.maxReauthMs() : Long.MAX_VALUE;
         expires = credentialExpiresMs != null || maxMs != Long.MAX_VALUE;

@@ -21,7 +21,7 @@ public final class SaslServers {
      *
      * @param canBlock whether its steps can wait for other servers or compute for milliseconds, so that they must not run on an
      *     event loop
-     * @param maxReauthMs {@code connections.max.reauth.ms}: 0 if clients need not log in again
+     * @param maxReauthMs {@code connections.max.reauth.ms}: 0 if clients need not re-authenticate
      * @param shortName from the authenticated name to the name of the principal
      */
     record Mechanism(Factory factory, boolean canBlock, long maxReauthMs, UnaryOperator<String> shortName) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class WebPagesTest {
+class CorsTest {
     private static final HostNames OWN = new HostNames(List.of());
 
     private static Request request(String method, String host, String origin) {
@@ -23,26 +23,26 @@ class WebPagesTest {
 
     @Test
     void shouldRefuseChangesByForeignPages() {
-        WebPages pages = new WebPages("", "", OWN);
-        assertNull(pages.refusal(request("POST", "localhost:8081", null)));
-        assertNull(pages.refusal(request("POST", "localhost:8081", "http://localhost:8081")));
-        assertNotNull(pages.refusal(request("POST", "localhost:8081", "http://example.com")));
-        assertNull(pages.refusal(request("GET", "localhost:8081", "http://example.com")));
-        assertEquals(Map.of(), pages.headers(request("GET", "localhost:8081", "http://example.com")));
+        Cors cors = new Cors("", "", OWN);
+        assertNull(cors.refusal(request("POST", "localhost:8081", null)));
+        assertNull(cors.refusal(request("POST", "localhost:8081", "http://localhost:8081")));
+        assertNotNull(cors.refusal(request("POST", "localhost:8081", "http://example.com")));
+        assertNull(cors.refusal(request("GET", "localhost:8081", "http://example.com")));
+        assertEquals(Map.of(), cors.headers(request("GET", "localhost:8081", "http://example.com")));
     }
 
     @Test
     void shouldRefuseForeignNamesOfThisMachine() {
-        assertNotNull(new WebPages("*", "", OWN).refusal(request("GET", "example.com:8081", null)));
-        assertNull(new WebPages("*", "", null).refusal(request("GET", "example.com:8081", null)));
+        assertNotNull(new Cors("*", "", OWN).refusal(request("GET", "example.com:8081", null)));
+        assertNull(new Cors("*", "", null).refusal(request("GET", "example.com:8081", null)));
     }
 
     @Test
     void shouldAllowTheConfiguredSite() {
-        WebPages pages = new WebPages("http://example.com", "GET", OWN);
+        Cors cors = new Cors("http://example.com", "GET", OWN);
         Request request = request("POST", "localhost:8081", "http://example.com");
-        assertNull(pages.refusal(request));
-        assertEquals("http://example.com", pages.headers(request).get("Access-Control-Allow-Origin"));
-        assertEquals("GET", pages.headers(request).get("Access-Control-Allow-Methods"));
+        assertNull(cors.refusal(request));
+        assertEquals("http://example.com", cors.headers(request).get("Access-Control-Allow-Origin"));
+        assertEquals("GET", cors.headers(request).get("Access-Control-Allow-Methods"));
     }
 }

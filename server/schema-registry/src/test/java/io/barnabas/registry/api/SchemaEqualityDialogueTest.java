@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When two schemas are the same, and how ids and GUIDs name them. */
-class SamenessDialogueTest extends Dialogues {
+class SchemaEqualityDialogueTest extends Dialogues {
     @Test
     void shouldIgnoreTheOrderOfKeysOnlyWithNormalization() throws Exception {
         play(

@@ -7,13 +7,13 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
-/** Limits how much is read at a time. What is left out comes first the next time. */
-final class Turns {
+/** Selects names round-robin, up to a total size. The next selection starts after the last selected name. */
+final class RoundRobin {
     private final int limit;
     private String last = "";
 
     /** @param limit the size of everything that is read at a time */
-    Turns(int limit) {
+    RoundRobin(int limit) {
         this.limit = limit;
     }
 

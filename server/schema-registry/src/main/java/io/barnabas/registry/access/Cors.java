@@ -5,10 +5,10 @@ import io.barnabas.http.Request;
 import java.util.Map;
 
 /**
- * Protects the registry from pages of other web sites in a user's browser. Such a page can reach what the user can reach, which
- * includes a registry that only accepts connections from this machine.
+ * The registry's CORS policy, and its protection against CSRF and DNS rebinding. A page in a user's browser can reach what the user
+ * can reach, which includes a registry that only accepts connections from this machine.
  */
-public final class WebPages {
+public final class Cors {
     private static final String ANY = "*";
 
     private final String allowedOrigin;
@@ -20,7 +20,7 @@ public final class WebPages {
      * @param allowedMethods the methods that they may use; empty for all
      * @param ownNames the names by which clients reach the registry; null if they are not known
      */
-    public WebPages(String allowedOrigin, String allowedMethods, HostNames ownNames) {
+    public Cors(String allowedOrigin, String allowedMethods, HostNames ownNames) {
         this.allowedOrigin = allowedOrigin;
         this.allowedMethods = allowedMethods.isEmpty() ? "GET,POST,PUT,DELETE" : allowedMethods;
         this.ownNames = ownNames;
@@ -34,8 +34,8 @@ public final class WebPages {
         }
         String origin = request.header("Origin");
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
-        boolean isForeign = origin != null && !origin.endsWith("://" + host);
-        return isForeign && !isRead && !isAllowed(origin)
+        boolean isCrossOrigin = origin != null && !origin.endsWith("://" + host);
+        return isCrossOrigin && !isRead && !isAllowed(origin)
                 ? "Pages of " + origin + " may not change schemas. Set access.control.allow.origin to allow it."
                 : null;
     }
@@ -44,14 +44,14 @@ public final class WebPages {
         return allowedOrigin.equals(ANY) || allowedOrigin.equals(origin);
     }
 
-    /** Whether a browser asks on behalf of a page which requests it may send. */
-    public boolean isQuestion(Request request) {
+    /** Whether this is a CORS preflight request from an allowed origin. */
+    public boolean isPreflight(Request request) {
         return request.method().equals("OPTIONS")
                 && request.header("Origin") != null
                 && isAllowed(request.header("Origin"));
     }
 
-    /** What the browser has to know to show a response to the page. */
+    /** The CORS headers of the response; none if the origin is not allowed. */
     public Map<String, String> headers(Request request) {
         String origin = request.header("Origin");
         return origin == null || !isAllowed(origin)
