@@ -270,10 +270,6 @@ final class Connection {
         return address;
     }
 
-    SelectionKey key() {
-        return key;
-    }
-
     State state() {
         return state;
     }

@@ -70,14 +70,6 @@ final class Connections {
         return connection != null && connection.state() == Connection.State.READY;
     }
 
-    int inFlightCount() {
-        int count = 0;
-        for (Connection connection : byNode.values()) {
-            count += connection.inFlightCount();
-        }
-        return count;
-    }
-
     /** Starts connecting to a node that is not connected, unless the last failure is too recent. */
     void maybeConnect(Node node, long nowMs) {
         if (byNode.containsKey(node.id()) || delayMs(node.id(), nowMs) > 0) {

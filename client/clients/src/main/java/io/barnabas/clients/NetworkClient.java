@@ -125,12 +125,6 @@ public final class NetworkClient implements AutoCloseable {
         return taken;
     }
 
-    /** Whether the node serves the API in one of the versions; only meaningful once the node is ready. */
-    public boolean serves(Node node, ApiKeys api) {
-        return connections.isReady(node.id())
-                && connections.get(node.id()).versions().serves(api);
-    }
-
     /** The newest version of an API that a ready node and this client have in common; -1 for none. */
     public short version(Node node, ApiKeys api) {
         return connections.isReady(node.id())
@@ -153,17 +147,6 @@ public final class NetworkClient implements AutoCloseable {
     /** Returns why no bootstrap server has been reached. Null if one has been reached, or if there is no bootstrap time-out. */
     public BootstrapException unreachable() {
         return connections.unreachable();
-    }
-
-    /** Requests sent and not answered. */
-    public int inFlightCount() {
-        return connections.inFlightCount();
-    }
-
-    /** Requests sent to a node and not answered. */
-    public int inFlightCount(int nodeId) {
-        Connection connection = connections.get(nodeId);
-        return connection == null ? 0 : connection.inFlightCount();
     }
 
     /** Sends to a node that is {@link #ready}. The request's callback receives failures in {@link #poll}. */

@@ -20,8 +20,4 @@ final class NodeVersions {
         VersionRange theirs = ranges.get(api.id);
         return theirs == null ? VersionRange.none() : ours.intersect(theirs);
     }
-
-    boolean serves(ApiKeys api) {
-        return ranges.containsKey(api.id);
-    }
 }

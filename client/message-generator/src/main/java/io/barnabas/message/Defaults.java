@@ -22,7 +22,7 @@ final class Defaults {
             case INT8 -> "(byte) " + Byte.decode(orZero(text));
             case INT16 -> "(short) " + Short.decode(orZero(text));
             case INT32, UINT16 -> Integer.decode(orZero(text)).toString();
-            case INT64, UINT32 -> Long.decode(orZero(text)) + "L";
+            case INT64 -> Long.decode(orZero(text)) + "L";
             case FLOAT64 -> text.isEmpty() ? "0.0" : Double.toString(Double.parseDouble(text));
             case STRING -> "\"" + text + "\"";
             case UUID -> "Uuid.ZERO_UUID";

@@ -7,7 +7,6 @@ enum Primitive implements FieldType {
     INT16("int16", "short", "Short", "Short", 2),
     UINT16("uint16", "int", "Integer", "UnsignedShort", 2),
     INT32("int32", "int", "Integer", "Int", 4),
-    UINT32("uint32", "long", "Long", "UnsignedInt", 4),
     INT64("int64", "long", "Long", "Long", 8),
     FLOAT64("float64", "double", "Double", "Double", 8),
     UUID("uuid", "Uuid", "Uuid", "Uuid", 16),

@@ -159,12 +159,6 @@ final class StructGenerator {
     }
 
     private void setter(FieldSpec field) {
-        String limit = null;
-        if (field.type() == Primitive.UINT16) {
-            limit = "0xffff";
-        } else if (field.type() == Primitive.UINT32) {
-            limit = "0xffffffffL";
-        }
         out.line("");
         if (isThrottleTime(field)) {
             out.line("@Override");
@@ -172,8 +166,8 @@ final class StructGenerator {
         out.line(
                 "public %s set%s(%s value) {",
                 struct.className(), field.setterName(), field.type().javaType());
-        if (limit != null) {
-            out.line("if (value < 0 || value > %s) {", limit);
+        if (field.type() == Primitive.UINT16) {
+            out.line("if (value < 0 || value > 0xffff) {");
             out.line("throw new IllegalArgumentException(\"%s out of range: \" + value);", field.javaName());
             out.line("}");
         }

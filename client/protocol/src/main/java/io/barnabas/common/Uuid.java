@@ -13,8 +13,6 @@ import java.util.Base64;
 public record Uuid(long mostSignificantBits, long leastSignificantBits) implements Comparable<Uuid> {
     /** No id. */
     public static final Uuid ZERO_UUID = new Uuid(0L, 0L);
-    /** Reserved: the topic id of a KRaft cluster's metadata log, never given to a topic. */
-    public static final Uuid ONE_UUID = new Uuid(0L, 1L);
 
     private static final int MAX_TEXT_LENGTH = 24;
     private static final long VERSION_MASK = 0xf000L;

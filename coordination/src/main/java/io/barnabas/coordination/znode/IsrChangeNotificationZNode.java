@@ -14,21 +14,12 @@ public final class IsrChangeNotificationZNode {
 
     private IsrChangeNotificationZNode() {}
 
-    /** To create as a sequential node. */
-    public static String createPath() {
-        return PARENT + "/" + NAME_PREFIX;
-    }
-
     public static String path(String name) {
         return PARENT + "/" + name;
     }
 
     public static boolean isNotification(String name) {
         return name.startsWith(NAME_PREFIX);
-    }
-
-    public static byte[] encode(Set<TopicPartition> partitions) {
-        return PartitionList.encode(partitions);
     }
 
     public static Set<TopicPartition> decode(String name, byte[] data) {

@@ -39,11 +39,6 @@ final class SegmentFile implements AutoCloseable {
         this.size = (int) length;
     }
 
-    /** Length of the file in bytes. */
-    int size() {
-        return size;
-    }
-
     /**
      * The batches from a position on.
      *

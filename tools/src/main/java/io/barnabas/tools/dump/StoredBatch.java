@@ -104,10 +104,6 @@ final class StoredBatch {
         };
     }
 
-    boolean isCompressed() {
-        return (attributes() & 0x07) != 0;
-    }
-
     String timestampTypeName() {
         if (magic() == 0) {
             return TimestampType.NO_TIMESTAMP_TYPE.toString();

@@ -24,8 +24,8 @@ public enum ApiKeys {
     LIST_GROUPS(ApiMessageType.LIST_GROUPS),
     SASL_HANDSHAKE(ApiMessageType.SASL_HANDSHAKE),
     API_VERSIONS(ApiMessageType.API_VERSIONS),
-    CREATE_TOPICS(ApiMessageType.CREATE_TOPICS, false, true),
-    DELETE_TOPICS(ApiMessageType.DELETE_TOPICS, false, true),
+    CREATE_TOPICS(ApiMessageType.CREATE_TOPICS),
+    DELETE_TOPICS(ApiMessageType.DELETE_TOPICS),
     DELETE_RECORDS(ApiMessageType.DELETE_RECORDS),
     INIT_PRODUCER_ID(ApiMessageType.INIT_PRODUCER_ID),
     OFFSET_FOR_LEADER_EPOCH(ApiMessageType.OFFSET_FOR_LEADER_EPOCH),
@@ -35,44 +35,44 @@ public enum ApiKeys {
     WRITE_TXN_MARKERS(ApiMessageType.WRITE_TXN_MARKERS, true),
     TXN_OFFSET_COMMIT(ApiMessageType.TXN_OFFSET_COMMIT),
     DESCRIBE_ACLS(ApiMessageType.DESCRIBE_ACLS),
-    CREATE_ACLS(ApiMessageType.CREATE_ACLS, false, true),
-    DELETE_ACLS(ApiMessageType.DELETE_ACLS, false, true),
+    CREATE_ACLS(ApiMessageType.CREATE_ACLS),
+    DELETE_ACLS(ApiMessageType.DELETE_ACLS),
     DESCRIBE_CONFIGS(ApiMessageType.DESCRIBE_CONFIGS),
-    ALTER_CONFIGS(ApiMessageType.ALTER_CONFIGS, false, true),
+    ALTER_CONFIGS(ApiMessageType.ALTER_CONFIGS),
     ALTER_REPLICA_LOG_DIRS(ApiMessageType.ALTER_REPLICA_LOG_DIRS),
     DESCRIBE_LOG_DIRS(ApiMessageType.DESCRIBE_LOG_DIRS),
     SASL_AUTHENTICATE(ApiMessageType.SASL_AUTHENTICATE),
-    CREATE_PARTITIONS(ApiMessageType.CREATE_PARTITIONS, false, true),
-    CREATE_DELEGATION_TOKEN(ApiMessageType.CREATE_DELEGATION_TOKEN, false, true),
-    RENEW_DELEGATION_TOKEN(ApiMessageType.RENEW_DELEGATION_TOKEN, false, true),
-    EXPIRE_DELEGATION_TOKEN(ApiMessageType.EXPIRE_DELEGATION_TOKEN, false, true),
+    CREATE_PARTITIONS(ApiMessageType.CREATE_PARTITIONS),
+    CREATE_DELEGATION_TOKEN(ApiMessageType.CREATE_DELEGATION_TOKEN),
+    RENEW_DELEGATION_TOKEN(ApiMessageType.RENEW_DELEGATION_TOKEN),
+    EXPIRE_DELEGATION_TOKEN(ApiMessageType.EXPIRE_DELEGATION_TOKEN),
     DESCRIBE_DELEGATION_TOKEN(ApiMessageType.DESCRIBE_DELEGATION_TOKEN),
     DELETE_GROUPS(ApiMessageType.DELETE_GROUPS),
-    ELECT_LEADERS(ApiMessageType.ELECT_LEADERS, false, true),
-    INCREMENTAL_ALTER_CONFIGS(ApiMessageType.INCREMENTAL_ALTER_CONFIGS, false, true),
-    ALTER_PARTITION_REASSIGNMENTS(ApiMessageType.ALTER_PARTITION_REASSIGNMENTS, false, true),
-    LIST_PARTITION_REASSIGNMENTS(ApiMessageType.LIST_PARTITION_REASSIGNMENTS, false, true),
+    ELECT_LEADERS(ApiMessageType.ELECT_LEADERS),
+    INCREMENTAL_ALTER_CONFIGS(ApiMessageType.INCREMENTAL_ALTER_CONFIGS),
+    ALTER_PARTITION_REASSIGNMENTS(ApiMessageType.ALTER_PARTITION_REASSIGNMENTS),
+    LIST_PARTITION_REASSIGNMENTS(ApiMessageType.LIST_PARTITION_REASSIGNMENTS),
     OFFSET_DELETE(ApiMessageType.OFFSET_DELETE),
     DESCRIBE_CLIENT_QUOTAS(ApiMessageType.DESCRIBE_CLIENT_QUOTAS),
-    ALTER_CLIENT_QUOTAS(ApiMessageType.ALTER_CLIENT_QUOTAS, false, true),
+    ALTER_CLIENT_QUOTAS(ApiMessageType.ALTER_CLIENT_QUOTAS),
     DESCRIBE_USER_SCRAM_CREDENTIALS(ApiMessageType.DESCRIBE_USER_SCRAM_CREDENTIALS),
-    ALTER_USER_SCRAM_CREDENTIALS(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS, false, true),
+    ALTER_USER_SCRAM_CREDENTIALS(ApiMessageType.ALTER_USER_SCRAM_CREDENTIALS),
     VOTE(ApiMessageType.VOTE, true),
     BEGIN_QUORUM_EPOCH(ApiMessageType.BEGIN_QUORUM_EPOCH, true),
     END_QUORUM_EPOCH(ApiMessageType.END_QUORUM_EPOCH, true),
-    DESCRIBE_QUORUM(ApiMessageType.DESCRIBE_QUORUM, true, true),
+    DESCRIBE_QUORUM(ApiMessageType.DESCRIBE_QUORUM, true),
     ALTER_PARTITION(ApiMessageType.ALTER_PARTITION, true),
-    UPDATE_FEATURES(ApiMessageType.UPDATE_FEATURES, true, true),
+    UPDATE_FEATURES(ApiMessageType.UPDATE_FEATURES, true),
     ENVELOPE(ApiMessageType.ENVELOPE, true),
     FETCH_SNAPSHOT(ApiMessageType.FETCH_SNAPSHOT),
     DESCRIBE_CLUSTER(ApiMessageType.DESCRIBE_CLUSTER),
     DESCRIBE_PRODUCERS(ApiMessageType.DESCRIBE_PRODUCERS),
     BROKER_REGISTRATION(ApiMessageType.BROKER_REGISTRATION, true),
     BROKER_HEARTBEAT(ApiMessageType.BROKER_HEARTBEAT, true),
-    UNREGISTER_BROKER(ApiMessageType.UNREGISTER_BROKER, false, true),
+    UNREGISTER_BROKER(ApiMessageType.UNREGISTER_BROKER),
     DESCRIBE_TRANSACTIONS(ApiMessageType.DESCRIBE_TRANSACTIONS),
     LIST_TRANSACTIONS(ApiMessageType.LIST_TRANSACTIONS),
-    ALLOCATE_PRODUCER_IDS(ApiMessageType.ALLOCATE_PRODUCER_IDS, true, true),
+    ALLOCATE_PRODUCER_IDS(ApiMessageType.ALLOCATE_PRODUCER_IDS, true),
     CONSUMER_GROUP_HEARTBEAT(ApiMessageType.CONSUMER_GROUP_HEARTBEAT),
     CONSUMER_GROUP_DESCRIBE(ApiMessageType.CONSUMER_GROUP_DESCRIBE),
     CONTROLLER_REGISTRATION(ApiMessageType.CONTROLLER_REGISTRATION),
@@ -85,8 +85,8 @@ public enum ApiKeys {
     SHARE_GROUP_DESCRIBE(ApiMessageType.SHARE_GROUP_DESCRIBE),
     SHARE_FETCH(ApiMessageType.SHARE_FETCH),
     SHARE_ACKNOWLEDGE(ApiMessageType.SHARE_ACKNOWLEDGE),
-    ADD_RAFT_VOTER(ApiMessageType.ADD_RAFT_VOTER, false, true),
-    REMOVE_RAFT_VOTER(ApiMessageType.REMOVE_RAFT_VOTER, false, true),
+    ADD_RAFT_VOTER(ApiMessageType.ADD_RAFT_VOTER),
+    REMOVE_RAFT_VOTER(ApiMessageType.REMOVE_RAFT_VOTER),
     UPDATE_RAFT_VOTER(ApiMessageType.UPDATE_RAFT_VOTER),
     INITIALIZE_SHARE_GROUP_STATE(ApiMessageType.INITIALIZE_SHARE_GROUP_STATE, true),
     READ_SHARE_GROUP_STATE(ApiMessageType.READ_SHARE_GROUP_STATE, true),
@@ -104,23 +104,16 @@ public enum ApiKeys {
     public final ApiMessageType messageType;
     /** Whether only brokers and controllers of the cluster may send it. */
     public final boolean clusterAction;
-    /** Whether a KRaft broker would pass it on to the controller. */
-    public final boolean forwardable;
 
     ApiKeys(ApiMessageType messageType) {
-        this(messageType, false, false);
+        this(messageType, false);
     }
 
     ApiKeys(ApiMessageType messageType, boolean clusterAction) {
-        this(messageType, clusterAction, false);
-    }
-
-    ApiKeys(ApiMessageType messageType, boolean clusterAction, boolean forwardable) {
         this.id = messageType.apiKey();
         this.name = messageType.apiName();
         this.messageType = messageType;
         this.clusterAction = clusterAction;
-        this.forwardable = forwardable;
     }
 
     private static ApiKeys[] byId() {
@@ -153,11 +146,6 @@ public enum ApiKeys {
     /** Last version of the spec, even an unstable one. */
     public short latestVersion() {
         return messageType.highestSupportedVersion();
-    }
-
-    /** Whether the spec has the version. */
-    public boolean isVersionSupported(short version) {
-        return version >= oldestVersion() && version <= latestVersion();
     }
 
     /** Whether the spec marks the version as deprecated. */

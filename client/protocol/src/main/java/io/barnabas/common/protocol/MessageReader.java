@@ -106,12 +106,6 @@ public final class MessageReader {
         return buffer.readInt();
     }
 
-    /** A uint32, high byte first. */
-    public long readUnsignedInt(String field) {
-        require(Integer.BYTES, field);
-        return buffer.readUnsignedInt();
-    }
-
     /** An int64, high byte first. */
     public long readLong(String field) {
         require(Long.BYTES, field);

@@ -62,11 +62,6 @@ public class MessageWriter {
         buffer.writeInt(value);
     }
 
-    /** A uint32, high byte first; the caller has checked the range. */
-    public final void writeUnsignedInt(long value) {
-        buffer.writeInt((int) value);
-    }
-
     /** An int64, high byte first. */
     public final void writeLong(long value) {
         buffer.writeLong(value);

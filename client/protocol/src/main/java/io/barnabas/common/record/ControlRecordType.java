@@ -26,11 +26,6 @@ public enum ControlRecordType {
         this.type = type;
     }
 
-    /** The id in the record's key. */
-    public short type() {
-        return type;
-    }
-
     /** The key of a control record of this type. */
     public ByteBuffer recordKey() {
         return ByteBuffer.allocate(KEY_SIZE).putShort(0, KEY_VERSION).putShort(2, type);

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.WritableByteChannel;
 import java.util.Objects;
 
 /**
@@ -43,15 +42,6 @@ public final class FileRecords implements Records {
         return sizeInBytes;
     }
 
-    /** A part of this slice, cut off at its end. */
-    public FileRecords slice(int from, int maxBytes) {
-        if (from < 0 || from > sizeInBytes || maxBytes < 0) {
-            throw new IllegalArgumentException(
-                    "Slice from " + from + ", " + maxBytes + " bytes, of a slice of " + sizeInBytes + " bytes");
-        }
-        return new FileRecords(channel, position + from, Math.min(maxBytes, sizeInBytes - from));
-    }
-
     /**
      * Fills {@code target} to its limit from the given distance into the slice, or as far as the slice goes.
      *
@@ -83,15 +73,6 @@ public final class FileRecords implements Records {
         ByteBuffer bytes = ByteBuffer.allocate(sizeInBytes);
         readInto(bytes, 0);
         return new MemoryRecords(bytes.flip());
-    }
-
-    /**
-     * Sends a part of the slice to a channel, by sendfile where the channel allows.
-     *
-     * @return the number of bytes sent, which can be less than requested
-     */
-    public long transferTo(WritableByteChannel target, int from, int maxBytes) throws IOException {
-        return channel.transferTo(position + from, Math.min(maxBytes, sizeInBytes - from), target);
     }
 
     /** A cursor over the batches from a distance into the slice; see {@link FileBatchCursor} for its bounds. */

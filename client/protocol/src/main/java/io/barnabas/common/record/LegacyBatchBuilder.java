@@ -107,11 +107,6 @@ public final class LegacyBatchBuilder {
         message.putInt(start + LegacyBatch.CRC_OFFSET, (int) LegacyBatch.computeCrc(message, start, size));
     }
 
-    /** Bytes written so far; a codec may still hold some back. */
-    public int writtenSizeInBytes() {
-        return out.size();
-    }
-
     /** Ends the messages. Call it once. Without records there are none. */
     public MemoryRecords build() {
         if (count == 0) {

@@ -92,16 +92,6 @@ public abstract sealed class RecordCursor implements AutoCloseable permits Buffe
         return valueSize >= 0;
     }
 
-    /** Length of the current key in bytes, negative without a key. */
-    public final int keySize() {
-        return keySize;
-    }
-
-    /** Length of the current value in bytes, negative without a value. */
-    public final int valueSize() {
-        return valueSize;
-    }
-
     /** Uncompressed length of the current record in bytes, its own length field included. */
     public final int sizeInBytes() {
         return recordSize;

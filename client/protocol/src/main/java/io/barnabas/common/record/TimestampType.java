@@ -2,21 +2,14 @@ package io.barnabas.common.record;
 
 /** The origin of a batch's time stamps: bit 3 of its attributes (KIP-32). */
 public enum TimestampType {
-    NO_TIMESTAMP_TYPE(-1, "NoTimestampType"),
-    CREATE_TIME(0, "CreateTime"),
-    LOG_APPEND_TIME(1, "LogAppendTime");
+    NO_TIMESTAMP_TYPE("NoTimestampType"),
+    CREATE_TIME("CreateTime"),
+    LOG_APPEND_TIME("LogAppendTime");
 
-    private final int id;
     private final String label;
 
-    TimestampType(int id, String label) {
-        this.id = id;
+    TimestampType(String label) {
         this.label = label;
-    }
-
-    /** The value of the attribute bit, -1 where a batch has no timestamps (magic 0). */
-    public int id() {
-        return id;
     }
 
     /**

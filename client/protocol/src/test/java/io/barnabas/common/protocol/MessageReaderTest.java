@@ -61,15 +61,13 @@ class MessageReaderTest {
     @Test
     void shouldReadNumbersHighByteFirst() {
         // Given
-        MessageReader reader =
-                reader("ff" + "fffe" + "fffe" + "fffffffd" + "fffffffd" + "fffffffffffffffc" + "3ff8000000000000");
+        MessageReader reader = reader("ff" + "fffe" + "fffe" + "fffffffd" + "fffffffffffffffc" + "3ff8000000000000");
 
         // Then
         assertEquals(-1, reader.readByte("b"));
         assertEquals(-2, reader.readShort("s"));
         assertEquals(0xfffe, reader.readUnsignedShort("us"));
         assertEquals(-3, reader.readInt("i"));
-        assertEquals(0xfffffffdL, reader.readUnsignedInt("ui"));
         assertEquals(-4, reader.readLong("l"));
         assertEquals(1.5, reader.readDouble("d"));
         assertEquals("x needs 4 bytes, but only 0 remain", refusal(() -> reader.readInt("x")));

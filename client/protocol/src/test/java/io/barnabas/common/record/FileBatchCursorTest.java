@@ -83,15 +83,12 @@ class FileBatchCursorTest {
     }
 
     @Test
-    void shouldSliceAndReadWithinItsBounds() throws IOException {
+    void shouldReadWithinItsBounds() throws IOException {
         List<MemoryRecords> batches = batches(seed);
         int size = batches.stream().mapToInt(MemoryRecords::sizeInBytes).sum();
         try (FileChannel channel = write(batches, 0)) {
-            FileRecords records = new FileRecords(channel, PREFIX, size);
             int first = batches.get(0).sizeInBytes();
-            assertEquals(batches.get(0), records.slice(0, first).toMemory());
-            assertEquals(size - first, records.slice(first, Integer.MAX_VALUE).sizeInBytes());
-            assertThrows(IllegalArgumentException.class, () -> records.slice(size + 1, 1));
+            assertEquals(batches.get(0), new FileRecords(channel, PREFIX, first).toMemory());
             assertThrows(EOFException.class, () -> new FileRecords(channel, PREFIX, size + 1).toMemory());
         }
     }

@@ -150,16 +150,6 @@ public final class KafkaConfig {
         return getInt("request.timeout.ms");
     }
 
-    /** Threads for housekeeping. */
-    public int backgroundThreads() {
-        return getInt("background.threads");
-    }
-
-    /** Threads for work that may not run on network threads. */
-    public int numIoThreads() {
-        return getInt("num.io.threads");
-    }
-
     /** min.insync.replicas for topics without their own. */
     public int minInsyncReplicas() {
         return getInt("min.insync.replicas");

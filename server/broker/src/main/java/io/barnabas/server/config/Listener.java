@@ -19,10 +19,6 @@ public record Listener(String name, SecurityProtocol securityProtocol, String ho
         Objects.requireNonNull(host, "host");
     }
 
-    public Listener withHost(String newHost) {
-        return new Listener(name, securityProtocol, newHost, port);
-    }
-
     public Listener withPort(int newPort) {
         return new Listener(name, securityProtocol, host, newPort);
     }

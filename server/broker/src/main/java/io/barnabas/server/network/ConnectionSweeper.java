@@ -103,9 +103,4 @@ final class ConnectionSweeper implements Runnable {
     void closeAll() {
         List.copyOf(connections).forEach(Connection::close);
     }
-
-    /** Connections of this loop. */
-    int size() {
-        return connections.size();
-    }
 }

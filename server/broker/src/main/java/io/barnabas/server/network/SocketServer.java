@@ -205,10 +205,6 @@ public final class SocketServer implements AutoCloseable {
         return services.memory().usedBytes();
     }
 
-    ByteBufAllocator allocator() {
-        return allocator;
-    }
-
     private ServerBootstrap bootstrap(ListenerEndpoint endpoint) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(acceptors, networkThreads)

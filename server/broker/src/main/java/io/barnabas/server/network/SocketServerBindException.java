@@ -4,19 +4,11 @@ package io.barnabas.server.network;
 public final class SocketServerBindException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient ListenerEndpoint endpoint;
-
     SocketServerBindException(ListenerEndpoint endpoint, Throwable cause) {
         super(
                 "Socket server failed to bind to " + endpoint.printableHost() + ":" + endpoint.port() + ": "
                         + reason(cause) + " (listener " + endpoint.listenerName() + ")",
                 cause);
-        this.endpoint = endpoint;
-    }
-
-    /** The listener that could not be opened. */
-    public ListenerEndpoint endpoint() {
-        return endpoint;
     }
 
     private static String reason(Throwable cause) {

@@ -3,7 +3,6 @@ package io.barnabas.storage.compaction;
 /** Counts the records and bytes that one cleaning reads and writes. Not thread-safe. */
 public final class CleanerStats {
     private long mapBytesRead;
-    private long mapMessagesRead;
     private long bytesRead;
     private long messagesRead;
     private long bytesWritten;
@@ -11,9 +10,8 @@ public final class CleanerStats {
     private long invalidMessagesRead;
 
     /** Counts a batch that was read for the map. */
-    void indexed(int bytes, int messages) {
+    void indexed(int bytes) {
         mapBytesRead += bytes;
-        mapMessagesRead += messages;
     }
 
     /** Counts a batch that was checked for removal. */
@@ -35,10 +33,6 @@ public final class CleanerStats {
 
     public long mapBytesRead() {
         return mapBytesRead;
-    }
-
-    public long mapMessagesRead() {
-        return mapMessagesRead;
     }
 
     public long bytesRead() {

@@ -42,7 +42,7 @@ public final class OffsetMapBuilder {
      * @throws io.barnabas.common.record.InvalidRecordException the records do not parse
      */
     public boolean add(RecordBatch batch) {
-        stats.indexed(batch.sizeInBytes(), Math.max(0, batch.count()));
+        stats.indexed(batch.sizeInBytes());
         if (batch.isControlBatch()) {
             transactions.onControlBatch(batch);
         } else if (!transactions.onDataBatch(batch) && !addKeys(batch)) {

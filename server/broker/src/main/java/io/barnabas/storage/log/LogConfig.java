@@ -5,8 +5,6 @@ import io.barnabas.storage.validation.SchemaFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * The topic-level settings of a log, as typed values. Immutable; a change of configuration is a new object.
@@ -99,31 +97,6 @@ public final class LogConfig {
         return new LogConfig(values, Map.of());
     }
 
-    /** From a topic's overrides and the broker's defaults, both under topic-level keys. */
-    public static LogConfig of(Map<String, String> overrides, Map<String, String> brokerDefaults) {
-        return new LogConfig(overrides, brokerDefaults);
-    }
-
-    /**
-     * The topic-level defaults that a broker's configuration gives.
-     *
-     * @param brokerValue the value set for a broker-level key, or null if it is not set (not the default: the hours
-     *     must not hide the minutes)
-     */
-    public static Map<String, String> brokerDefaults(UnaryOperator<String> brokerValue) {
-        Map<String, String> values = new HashMap<>();
-        LogConfigKeys.brokerSynonyms().forEach((topicKey, synonyms) -> {
-            for (LogConfigKeys.Synonym synonym : synonyms) {
-                String value = brokerValue.apply(synonym.key());
-                if (value != null) {
-                    values.put(topicKey, synonym.toTopicValue(value));
-                    break;
-                }
-            }
-        });
-        return values;
-    }
-
     /** A topic's configuration where these values are the defaults. */
     public LogConfig withOverrides(Map<String, String> topicOverrides) {
         LogConfig latest = latestDerived;
@@ -139,11 +112,6 @@ public final class LogConfig {
     /** The keys the topic itself sets, with their values. */
     public Map<String, String> overrides() {
         return overrides;
-    }
-
-    /** The keys the topic itself sets. */
-    public Set<String> overriddenConfigs() {
-        return overrides.keySet();
     }
 
     /** The value of any topic-level key, or {@code fallback} if neither topic nor broker sets it. */

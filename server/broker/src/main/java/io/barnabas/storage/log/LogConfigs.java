@@ -18,10 +18,6 @@ final class LogConfigs {
         this.logs = logs;
     }
 
-    LogConfig defaults() {
-        return defaults;
-    }
-
     /** @param source the overrides of a topic, by its name */
     void useOverrides(Function<String, Map<String, String>> source) {
         overrides = source;

@@ -60,10 +60,6 @@ final class LogDirs {
         return online().isEmpty();
     }
 
-    boolean isLocked() {
-        return locked;
-    }
-
     /** See {@link LogManager#lockLogDirs}. */
     void lock() throws IOException {
         if (locked) {

@@ -458,11 +458,6 @@ public final class LogManager implements AutoCloseable {
         producerIdExpirationMs = expirationMs;
     }
 
-    /** The configuration of topics without overrides. */
-    public LogConfig currentDefaultConfig() {
-        return configs.defaults();
-    }
-
     // ---------------------------------------------------------------- background
 
     /** Deletes the segments whose retention has passed, except in logs that the cleaner handles. */

@@ -80,11 +80,6 @@ public final class ProducerStateEntry {
         return currentTxnFirstOffset >= 0;
     }
 
-    /** Whether no batch of the current epoch is known. */
-    public boolean isEmpty() {
-        return batches.isEmpty();
-    }
-
     /** The last batches of the current epoch, oldest first. */
     public List<BatchMetadata> batchMetadata() {
         return List.copyOf(batches);
@@ -93,11 +88,6 @@ public final class ProducerStateEntry {
     /** Sequence of the last record, or -1. */
     public int lastSeq() {
         return batches.isEmpty() ? RecordBatch.NO_SEQUENCE : batches.getLast().lastSeq();
-    }
-
-    /** Offset of the first record of the oldest known batch, or -1. */
-    public long firstDataOffset() {
-        return batches.isEmpty() ? NO_OFFSET : batches.getFirst().firstOffset();
     }
 
     /** Offset of the last record, or -1. */

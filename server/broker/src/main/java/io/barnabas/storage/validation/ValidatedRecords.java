@@ -31,9 +31,4 @@ public record ValidatedRecords(
     public long lastOffset() {
         return batch.lastOffset();
     }
-
-    /** The offset for {@link #maxTimestamp} in the time index: the batch's last offset, or -1 without timestamps. */
-    public long shallowOffsetOfMaxTimestamp() {
-        return maxTimestamp == RecordBatch.NO_TIMESTAMP ? -1L : lastOffset();
-    }
 }

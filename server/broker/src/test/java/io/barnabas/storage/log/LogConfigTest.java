@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.TimestampType;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -44,42 +43,9 @@ class LogConfigTest {
     }
 
     @Test
-    void shouldKnowTheBrokerKeyOfEveryTopicKey() {
-        // Given
-        Map<String, String> theirs = org.apache.kafka.server.config.ServerTopicConfigSynonyms.TOPIC_CONFIG_SYNONYMS;
-
-        // When
-        Map<String, List<LogConfigKeys.Synonym>> ours = LogConfigKeys.brokerSynonyms();
-
-        // Then
-        theirs.forEach((topicKey, brokerKey) -> assertTrue(
-                ours.get(topicKey).stream().anyMatch(synonym -> synonym.key().equals(brokerKey)), topicKey));
-    }
-
-    @Test
-    void shouldPreferMillisecondsToMinutesToHours() {
-        // Given
-        Map<String, String> broker =
-                Map.of("log.retention.hours", "2", "log.retention.minutes", "3", "log.roll.hours", "5");
-
-        // When
-        LogConfig config = LogConfig.of(Map.of(), LogConfig.brokerDefaults(broker::get));
-
-        // Then
-        assertEquals(180_000L, config.retentionMs());
-        assertEquals(18_000_000L, config.segmentMs());
-        assertEquals(7L, retentionMs(Map.of("log.retention.ms", "7", "log.retention.hours", "1")));
-        assertEquals(-1L, retentionMs(Map.of("log.retention.hours", "-1")));
-    }
-
-    private static long retentionMs(Map<String, String> broker) {
-        return LogConfig.of(Map.of(), LogConfig.brokerDefaults(broker::get)).retentionMs();
-    }
-
-    @Test
     void shouldLetTheTopicOverrideTheBroker() {
         // Given
-        LogConfig broker = LogConfig.of(Map.of(), Map.of("retention.ms", "5", "cleanup.policy", "compact, delete"));
+        LogConfig broker = LogConfig.of(Map.of("retention.ms", "5", "cleanup.policy", "compact, delete"));
 
         // When
         LogConfig topic = broker.withOverrides(Map.of("retention.ms", "6", "message.timestamp.type", "LogAppendTime"));
@@ -88,7 +54,7 @@ class LogConfigTest {
         assertEquals(6L, topic.retentionMs());
         assertTrue(topic.compact() && topic.delete());
         assertEquals(TimestampType.LOG_APPEND_TIME, topic.messageTimestampType());
-        assertEquals(2, topic.overriddenConfigs().size());
+        assertEquals(2, topic.overrides().size());
         assertThrows(IllegalArgumentException.class, () -> LogConfig.of(Map.of("segment.bytes", "many")));
     }
 }

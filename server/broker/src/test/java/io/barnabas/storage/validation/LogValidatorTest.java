@@ -52,7 +52,6 @@ class LogValidatorTest {
         assertTrue(result.batch().isValid());
         assertEquals(1000, result.firstOffset());
         assertEquals(1002, result.lastOffset());
-        assertEquals(1002, result.shallowOffsetOfMaxTimestamp());
         assertEquals(7, result.batch().partitionLeaderEpoch());
         assertEquals(3, result.count());
         assertEquals(NOW + 2, result.maxTimestamp());

@@ -45,11 +45,6 @@ public final class Format {
                 + "/s";
     }
 
-    /** Bytes per second: {@code 1.2 MB/s}. */
-    public static String byteRate(double bytesPerSecond) {
-        return bytes(Math.round(bytesPerSecond)) + "/s";
-    }
-
     /** A length of time in its largest unit: {@code 15 ms}, {@code 12 s}, {@code 3 min}, {@code 5 h}, {@code 8 days}. */
     public static String duration(long ms) {
         long seconds = TimeUnit.MILLISECONDS.toSeconds(ms);

@@ -108,11 +108,6 @@ final class LeaderClient implements AutoCloseable {
         metadata.requestUpdate();
     }
 
-    /** Ends the present request early. For any thread. */
-    void wakeup() {
-        client.wakeup();
-    }
-
     @Override
     public void close() {
         client.close();

@@ -62,13 +62,11 @@ class TablesContractTest {
         assertEquals(theirs.id, api.id);
         assertEquals(theirs.name, api.name);
         assertEquals(theirs.clusterAction, api.clusterAction);
-        assertEquals(theirs.forwardable, api.forwardable);
         assertEquals(theirs.oldestVersion(), api.oldestVersion());
         assertEquals(theirs.latestVersion(), api.latestVersion());
         assertEquals(theirs.messageType.latestVersionUnstable(), api.messageType.latestVersionUnstable());
         assertEquals(theirs.messageType.listeners().toString(), sorted(api));
         for (short version = -1; version <= api.latestVersion() + 1; version++) {
-            assertEquals(theirs.isVersionSupported(version), api.isVersionSupported(version));
             assertEquals(theirs.isVersionDeprecated(version), api.isVersionDeprecated(version));
         }
         assertEquals(api, ApiKeys.forId(api.id));

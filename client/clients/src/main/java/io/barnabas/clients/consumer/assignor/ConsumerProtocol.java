@@ -9,7 +9,6 @@ import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.SchemaException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -106,10 +105,5 @@ public final class ConsumerProtocol {
             throw new SchemaException("A consumer protocol of version " + version);
         }
         return (short) Math.min(version, NEWEST);
-    }
-
-    /** The bytes as a view that can be read from its start, or null. */
-    static ByteBuffer view(ByteBuffer data) {
-        return data == null ? null : data.duplicate();
     }
 }

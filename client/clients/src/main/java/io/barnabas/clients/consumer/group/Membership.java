@@ -96,11 +96,6 @@ public final class Membership {
         return state == State.PREPARING_REBALANCE || state == State.COMPLETING_REBALANCE;
     }
 
-    /** Whether the member has applied its assignment and does not need to rejoin. */
-    public boolean isSettled() {
-        return state == State.STABLE && !rejoinNeeded && share == null;
-    }
-
     /** Rejoins at the next {@link #poll}. */
     public void requestRejoin(String reason) {
         if (!rejoinNeeded) {

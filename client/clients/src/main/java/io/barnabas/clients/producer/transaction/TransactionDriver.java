@@ -42,11 +42,6 @@ public final class TransactionDriver {
         this.coordinator = new CoordinatorLookup(network, manager, null);
     }
 
-    /** Whether a request waits for its answer. */
-    public boolean isInFlight() {
-        return inFlight;
-    }
-
     /**
      * Makes the next call if it can be made now.
      *

@@ -16,10 +16,9 @@ import javax.security.sasl.SaslException;
  * authenticate it again (KIP-368).
  */
 public final class SaslClientAuthenticator {
-    /** The versions to send: the newest that all brokers since Kafka 2.2 serve, with the session lifetime. */
-    public static final short HANDSHAKE_VERSION = 1;
-
+    /** The newest version that all brokers since Kafka 2.2 serve. It has the session lifetime. */
     public static final short AUTHENTICATE_VERSION = 1;
+
     private static final byte[] NOTHING = new byte[0];
 
     private final SaslClient client;

@@ -1,7 +1,6 @@
 package io.barnabas.server.coordinator.transaction;
 
 import io.barnabas.common.InternalTopics;
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
@@ -231,11 +230,6 @@ public final class TransactionCoordinator {
                     shard -> shard.list(filter, listed -> responses.set(index, listed)),
                     error -> responses.set(index, List.of()));
         }
-    }
-
-    /** The partition of {@code __transaction_state} that stores the id. Its leader is the coordinator. */
-    public TopicPartition topicPartitionFor(String transactionalId) {
-        return new TopicPartition(InternalTopics.TRANSACTION_STATE, partitionFor(transactionalId));
     }
 
     /** Fails all waiting requests and accepts no new ones. Call before the logs are closed. */

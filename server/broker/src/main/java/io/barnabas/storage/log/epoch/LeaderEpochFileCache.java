@@ -95,18 +95,6 @@ public final class LeaderEpochFileCache {
         return found;
     }
 
-    /** The latest epoch below {@code epoch}, or empty. */
-    public OptionalInt previousEpoch(int epoch) {
-        OptionalInt found = OptionalInt.empty();
-        for (EpochEntry entry : epochs) {
-            if (entry.epoch() >= epoch) {
-                break;
-            }
-            found = OptionalInt.of(entry.epoch());
-        }
-        return found;
-    }
-
     /**
      * Where {@code requestedEpoch} ends.
      *

@@ -14,10 +14,6 @@ import java.util.stream.Stream;
 public final class LogSegments {
     private volatile LogSegment[] segments = new LogSegment[0];
 
-    public boolean isEmpty() {
-        return segments.length == 0;
-    }
-
     public int size() {
         return segments.length;
     }

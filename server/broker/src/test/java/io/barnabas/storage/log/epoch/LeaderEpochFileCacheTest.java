@@ -47,7 +47,6 @@ class LeaderEpochFileCacheTest {
         assertEquals(EpochEndOffset.UNDEFINED, cache.endOffsetFor(-1, 99L));
         assertEquals(OptionalInt.of(2), cache.epochForOffset(19L));
         assertEquals(OptionalInt.empty(), cache.epochForOffset(9L));
-        assertEquals(OptionalInt.of(2), cache.previousEpoch(5));
     }
 
     @Test
