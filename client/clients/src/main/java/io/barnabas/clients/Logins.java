@@ -1,5 +1,6 @@
 package io.barnabas.clients;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Durations;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
@@ -9,10 +10,7 @@ import io.barnabas.common.security.sasl.SaslLogin;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import javax.security.sasl.SaslException;
 
@@ -63,19 +61,9 @@ final class Logins implements AutoCloseable {
         this.connector = connector;
         this.clockMs = clockMs;
         this.wakeup = wakeup;
-        this.executor = login.canBlock() ? newExecutor() : null;
-    }
-
-    /** Its one thread ends when no login is under way. */
-    private static ExecutorService newExecutor() {
-        ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                1, 1, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "kafka-sasl-login");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
+        this.executor = login.canBlock()
+                ? DaemonThreads.pool("kafka-sasl-login", 1, Integer.MAX_VALUE, IDLE_THREAD_SECONDS)
+                : null;
     }
 
     /** Starts the first or another login of a connection. Requests wait until it ends. */

@@ -11,11 +11,7 @@ import java.util.concurrent.TimeUnit;
 public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
     /** @param name of its threads, which start on demand */
     public GuardedScheduler(String name, int threads) {
-        super(threads, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        super(threads, DaemonThreads.named(name));
         setRemoveOnCancelPolicy(true);
         setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class HeldConnections {
 
     private synchronized AsynchronousSocketChannel channel() throws IOException {
         if (group == null) {
-            group = AsynchronousChannelGroup.withFixedThreadPool(1, HeldConnections::daemon);
+            group = AsynchronousChannelGroup.withFixedThreadPool(1, DaemonThreads.named("broker-watch"));
         }
         AsynchronousSocketChannel channel = AsynchronousSocketChannel.open(group);
         open++;
@@ -64,12 +65,6 @@ final class HeldConnections {
             group.shutdown();
             group = null;
         }
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "broker-watch");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** One connection, from the attempt to connect until it is closed. */

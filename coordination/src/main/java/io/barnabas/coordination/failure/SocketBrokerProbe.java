@@ -1,5 +1,6 @@
 package io.barnabas.coordination.failure;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;
@@ -8,10 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,27 +21,8 @@ public final class SocketBrokerProbe implements BrokerProbe {
     private static final int MAX_WAITING = 1_000;
     private static final long IDLE_S = 10;
 
-    private final Executor executor;
-    private final HeldConnections held;
-
-    public SocketBrokerProbe() {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                MAX_THREADS,
-                MAX_THREADS,
-                IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_WAITING),
-                SocketBrokerProbe::daemon);
-        threads.allowCoreThreadTimeOut(true);
-        this.executor = threads;
-        this.held = new HeldConnections(threads);
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "broker-probe");
-        thread.setDaemon(true);
-        return thread;
-    }
+    private final Executor executor = DaemonThreads.pool("broker-probe", MAX_THREADS, MAX_WAITING, IDLE_S);
+    private final HeldConnections held = new HeldConnections(executor);
 
     @Override
     public CompletableFuture<Finding> probe(EndPoint endPoint) {

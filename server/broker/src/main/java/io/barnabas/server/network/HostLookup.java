@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.DaemonThreads;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -7,10 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Resolves host names on its own thread, so that a slow name server does not delay others. The thread ends when it has
@@ -20,16 +19,7 @@ final class HostLookup implements AutoCloseable {
     private static final int MAX_WAITING = 1_000;
     private static final long IDLE_S = 10;
 
-    private final ThreadPoolExecutor executor =
-            new ThreadPoolExecutor(1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING), work -> {
-                Thread thread = new Thread(work, "broker-host-lookup");
-                thread.setDaemon(true);
-                return thread;
-            });
-
-    HostLookup() {
-        executor.allowCoreThreadTimeOut(true);
-    }
+    private final ThreadPoolExecutor executor = DaemonThreads.pool("broker-host-lookup", 1, MAX_WAITING, IDLE_S);
 
     /** Its addresses, at least one; fails with {@link UnknownHostException} in a {@link CompletionException}. */
     CompletableFuture<List<InetAddress>> addresses(String host) {

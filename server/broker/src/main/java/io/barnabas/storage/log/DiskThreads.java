@@ -1,8 +1,8 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.DaemonThreads;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -42,13 +42,7 @@ final class DiskThreads implements Executor {
 
     DiskThreads(Path directory) {
         this.directory = directory;
-        this.threads = new ThreadPoolExecutor(
-                THREADS, THREADS, QUIET_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "log-writer-" + directory);
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        threads.allowCoreThreadTimeOut(true);
+        this.threads = DaemonThreads.pool("log-writer-" + directory, THREADS, Integer.MAX_VALUE, QUIET_S);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.barnabas.console.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Time;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.sasl.PlainClient;
@@ -17,7 +18,6 @@ import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -44,14 +44,7 @@ public final class PasswordLogins implements AutoCloseable {
     private final Time time;
     private final LoginQueue<Login> waiting = new LoginQueue<>();
     /** One task checks all logins that wait, so a second waiting task is not needed. */
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            IDLE_THREAD_S,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(1),
-            PasswordLogins::newThread,
-            new ThreadPoolExecutor.DiscardPolicy());
+    private final ThreadPoolExecutor thread = DaemonThreads.pool("http-logins", 1, 1, IDLE_THREAD_S);
 
     private record Login(
             Client client, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
@@ -61,13 +54,7 @@ public final class PasswordLogins implements AutoCloseable {
         this.security = security;
         this.log = log;
         this.time = time;
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "http-logins");
-        thread.setDaemon(true);
-        return thread;
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Whether the listener has a mechanism with names and passwords. */

@@ -1,14 +1,13 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
 import io.barnabas.console.access.Access;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,18 +19,10 @@ public final class PageThreads implements AutoCloseable {
     private static final long IDLE_S = 30;
 
     private final Access access;
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), PageThreads::newThread);
+    private final ThreadPoolExecutor threads = DaemonThreads.pool("console", THREADS, MAX_WAITING, IDLE_S);
 
     public PageThreads(Access access) {
         this.access = access;
-        threads.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "console");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** The page for users who may describe the cluster. */

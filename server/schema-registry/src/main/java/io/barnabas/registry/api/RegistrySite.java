@@ -1,6 +1,7 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.clients.errors.TimeoutException;
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.http.Request;
@@ -11,10 +12,8 @@ import io.barnabas.registry.access.Users;
 import io.barnabas.registry.service.RegistryException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,25 +35,14 @@ final class RegistrySite implements Site, AutoCloseable {
     /** Null if no login is necessary. */
     private final Users users;
 
-    private final ThreadPoolExecutor readers = newThreads("registry-reads");
+    private final ThreadPoolExecutor readers = DaemonThreads.pool("registry-reads", THREADS, MAX_WAITING, IDLE_S);
     /** They may wait for an election. Requests that only read must not wait for them. */
-    private final ThreadPoolExecutor changers = newThreads("registry-changes");
+    private final ThreadPoolExecutor changers = DaemonThreads.pool("registry-changes", THREADS, MAX_WAITING, IDLE_S);
 
     RegistrySite(Router router, Cors cors, Users users) {
         this.router = router;
         this.cors = cors;
         this.users = users;
-    }
-
-    private static ThreadPoolExecutor newThreads(String name) {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), work -> {
-                    Thread thread = new Thread(work, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
     }
 
     @Override

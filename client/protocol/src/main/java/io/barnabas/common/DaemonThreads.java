@@ -1,0 +1,36 @@
+package io.barnabas.common;
+
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Creates named daemon threads and pools of them. */
+public final class DaemonThreads {
+    private DaemonThreads() {}
+
+    public static ThreadFactory named(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /**
+     * A pool whose threads start on demand and end when they are idle.
+     *
+     * @param maxWaiting the size of its queue. Further tasks get a {@link java.util.concurrent.RejectedExecutionException}
+     */
+    public static ThreadPoolExecutor pool(String name, int maxThreads, int maxWaiting, long idleSeconds) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                maxThreads,
+                maxThreads,
+                idleSeconds,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(maxWaiting),
+                named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+}
