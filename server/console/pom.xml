@@ -36,6 +36,11 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-http</artifactId>
     </dependency>
+    <!-- Recognizes JSON in messages and schemas. It is loaded when the first one is shown. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- HTML templates that are compiled with the module, and escape values for their place in the page. -->
     <dependency>
       <groupId>gg.jte</groupId>

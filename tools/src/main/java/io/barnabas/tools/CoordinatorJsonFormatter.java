@@ -21,9 +21,9 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
             @Override
             JsonObject key(JsonObject key, CoordinatorRecord record) {
                 return switch (record.kind()) {
-                    case OFFSET -> key.object("data", offsetKey(record.offsetKey()));
+                    case OFFSET -> key.with("data", offsetKey(record.offsetKey()));
                     case GROUP -> skipped(record);
-                    case UNKNOWN -> key.string("data", UNKNOWN);
+                    case UNKNOWN -> key.with("data", UNKNOWN);
                 };
             }
 
@@ -43,11 +43,10 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
                 return switch (record.kind()) {
                     case OFFSET -> skipped(record);
                     case GROUP ->
-                        key.object(
+                        key.with(
                                 "data",
-                                new JsonObject()
-                                        .string("group", record.groupKey().group()));
-                    case UNKNOWN -> key.string("data", UNKNOWN);
+                                new JsonObject().with("group", record.groupKey().group()));
+                    case UNKNOWN -> key.with("data", UNKNOWN);
                 };
             }
 
@@ -65,14 +64,12 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
             @Override
             JsonObject key(JsonObject key, CoordinatorRecord record) {
                 if (!record.isTransactionKey()) {
-                    return key.string("data", UNKNOWN);
+                    return key.with("data", UNKNOWN);
                 }
-                return key.object(
+                return key.with(
                         "data",
                         new JsonObject()
-                                .string(
-                                        "transactionalId",
-                                        record.transactionKey().transactionalId()));
+                                .with("transactionalId", record.transactionKey().transactionalId()));
             }
 
             @Override
@@ -99,7 +96,7 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
         JsonObject key = null;
         if (record.key() != null) {
             CoordinatorRecord read = CoordinatorRecord.of(record.key());
-            key = key(new JsonObject().number("version", read.version()), read);
+            key = key(new JsonObject().with("version", read.version()), read);
             if (key == null) {
                 return;
             }
@@ -108,77 +105,76 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
         if (record.value() != null) {
             CoordinatorRecord read = CoordinatorRecord.of(record.value());
             JsonObject data = value(read);
-            value = new JsonObject().number("version", read.version());
-            value = data == null ? value.string("data", UNKNOWN) : value.object("data", data);
+            value = new JsonObject().with("version", read.version());
+            value = data == null ? value.with("data", UNKNOWN) : value.with("data", data);
         }
         output.write(new JsonObject()
-                .object("key", key)
-                .object("value", value)
+                .with("key", key)
+                .with("value", value)
                 .toString()
                 .getBytes(StandardCharsets.UTF_8));
     }
 
     private static JsonObject offsetKey(OffsetCommitKey key) {
         return new JsonObject()
-                .string("group", key.group())
-                .string("topic", key.topic())
-                .number("partition", key.partition());
+                .with("group", key.group())
+                .with("topic", key.topic())
+                .with("partition", key.partition());
     }
 
     private static JsonObject offset(OffsetCommitValue value, short version) {
-        JsonObject json = new JsonObject().number("offset", value.offset());
+        JsonObject json = new JsonObject().with("offset", value.offset());
         if (version >= 3) {
-            json.number("leaderEpoch", value.leaderEpoch());
+            json.with("leaderEpoch", value.leaderEpoch());
         }
-        json.string("metadata", value.metadata()).number("commitTimestamp", value.commitTimestamp());
-        return version == 1 ? json.number("expireTimestamp", value.expireTimestamp()) : json;
+        json.with("metadata", value.metadata()).with("commitTimestamp", value.commitTimestamp());
+        return version == 1 ? json.with("expireTimestamp", value.expireTimestamp()) : json;
     }
 
     private static JsonObject group(GroupMetadataValue value, short version) {
         JsonObject json = new JsonObject()
-                .string("protocolType", value.protocolType())
-                .number("generation", value.generation())
-                .string("protocol", value.protocol())
-                .string("leader", value.leader());
+                .with("protocolType", value.protocolType())
+                .with("generation", value.generation())
+                .with("protocol", value.protocol())
+                .with("leader", value.leader());
         if (version >= 2) {
-            json.number("currentStateTimestamp", value.currentStateTimestamp());
+            json.with("currentStateTimestamp", value.currentStateTimestamp());
         }
         List<JsonObject> members = new ArrayList<>();
         value.members().forEach(member -> members.add(member(member, version)));
-        return json.objects("members", members);
+        return json.with("members", members);
     }
 
     private static JsonObject member(GroupMetadataValue.MemberMetadata member, short version) {
-        JsonObject json = new JsonObject().string("memberId", member.memberId());
+        JsonObject json = new JsonObject().with("memberId", member.memberId());
         if (version >= 3) {
-            json.string("groupInstanceId", member.groupInstanceId());
+            json.with("groupInstanceId", member.groupInstanceId());
         }
-        json.string("clientId", member.clientId()).string("clientHost", member.clientHost());
+        json.with("clientId", member.clientId()).with("clientHost", member.clientHost());
         if (version >= 1) {
-            json.number("rebalanceTimeout", member.rebalanceTimeout());
+            json.with("rebalanceTimeout", member.rebalanceTimeout());
         }
-        return json.number("sessionTimeout", member.sessionTimeout())
-                .bytes("subscription", member.subscription())
-                .bytes("assignment", member.assignment());
+        return json.with("sessionTimeout", member.sessionTimeout())
+                .with("subscription", member.subscription())
+                .with("assignment", member.assignment());
     }
 
     private static JsonObject transaction(TransactionLogValue value) {
         JsonObject json = new JsonObject()
-                .number("producerId", value.producerId())
-                .number("producerEpoch", value.producerEpoch())
-                .number("transactionTimeoutMs", value.transactionTimeoutMs())
-                .number("transactionStatus", value.transactionStatus());
+                .with("producerId", value.producerId())
+                .with("producerEpoch", value.producerEpoch())
+                .with("transactionTimeoutMs", value.transactionTimeoutMs())
+                .with("transactionStatus", value.transactionStatus());
         if (value.transactionPartitions() == null) {
-            json.object("transactionPartitions", null);
+            json.with("transactionPartitions", null);
         } else {
             List<JsonObject> topics = new ArrayList<>();
             value.transactionPartitions()
-                    .forEach(each -> topics.add(new JsonObject()
-                            .string("topic", each.topic())
-                            .numbers("partitionIds", each.partitionIds())));
-            json.objects("transactionPartitions", topics);
+                    .forEach(each -> topics.add(
+                            new JsonObject().with("topic", each.topic()).with("partitionIds", each.partitionIds())));
+            json.with("transactionPartitions", topics);
         }
-        return json.number("transactionLastUpdateTimestampMs", value.transactionLastUpdateTimestampMs())
-                .number("transactionStartTimestampMs", value.transactionStartTimestampMs());
+        return json.with("transactionLastUpdateTimestampMs", value.transactionLastUpdateTimestampMs())
+                .with("transactionStartTimestampMs", value.transactionStartTimestampMs());
     }
 }

@@ -145,9 +145,9 @@ public final class LogDirsCommand extends AdminTool {
         answers.forEach((broker, dirs) -> {
             List<JsonObject> logDirs = new ArrayList<>();
             new HashMap<>(dirs).forEach((path, dir) -> logDirs.add(json(path, dir, topics)));
-            brokers.add(new JsonObject().number("broker", broker).objects("logDirs", logDirs));
+            brokers.add(new JsonObject().with("broker", broker).with("logDirs", logDirs));
         });
-        return new JsonObject().objects("brokers", brokers).number("version", 1);
+        return new JsonObject().with("brokers", brokers).with("version", 1);
     }
 
     private static JsonObject json(String path, LogDirDescription dir, Set<String> topics) {
@@ -159,13 +159,13 @@ public final class LogDirsCommand extends AdminTool {
         });
         List<JsonObject> partitions = new ArrayList<>();
         replicas.forEach((replica, info) -> partitions.add(new JsonObject()
-                .string("partition", replica.partition().toString())
-                .number("size", info.size())
-                .number("offsetLag", info.offsetLag())
-                .truth("isFuture", info.isFuture())));
+                .with("partition", replica.partition().toString())
+                .with("size", info.size())
+                .with("offsetLag", info.offsetLag())
+                .with("isFuture", info.isFuture())));
         return new JsonObject()
-                .objects("partitions", partitions)
-                .string("error", dir.error() == null ? null : kafkaName(dir.error()))
-                .string("logDir", path);
+                .with("partitions", partitions)
+                .with("error", dir.error() == null ? null : kafkaName(dir.error()))
+                .with("logDir", path);
     }
 }

@@ -18,33 +18,33 @@ final class GroupJson {
 
     static JsonObject of(GroupMetadataValue group, short version) {
         JsonObject json = new JsonObject()
-                .string("protocolType", group.protocolType())
-                .number("generation", group.generation())
-                .string("protocol", group.protocol())
-                .string("leader", group.leader());
+                .with("protocolType", group.protocolType())
+                .with("generation", group.generation())
+                .with("protocol", group.protocol())
+                .with("leader", group.leader());
         if (version >= 2) {
-            json.number("currentStateTimestamp", group.currentStateTimestamp());
+            json.with("currentStateTimestamp", group.currentStateTimestamp());
         }
         boolean consumers = CONSUMER.equals(group.protocolType());
         List<JsonObject> members = new ArrayList<>();
         group.members().forEach(member -> members.add(member(member, version, consumers)));
-        return json.objects("members", members);
+        return json.with("members", members);
     }
 
     private static JsonObject member(GroupMetadataValue.MemberMetadata member, short version, boolean consumer) {
-        JsonObject json = new JsonObject().string("memberId", member.memberId());
+        JsonObject json = new JsonObject().with("memberId", member.memberId());
         if (version >= 3) {
-            json.string("groupInstanceId", member.groupInstanceId());
+            json.with("groupInstanceId", member.groupInstanceId());
         }
-        json.string("clientId", member.clientId()).string("clientHost", member.clientHost());
+        json.with("clientId", member.clientId()).with("clientHost", member.clientHost());
         if (version >= 1) {
-            json.number("rebalanceTimeout", member.rebalanceTimeout());
+            json.with("rebalanceTimeout", member.rebalanceTimeout());
         }
-        json.number("sessionTimeout", member.sessionTimeout());
+        json.with("sessionTimeout", member.sessionTimeout());
         return consumer
-                ? json.object("subscription", subscription(member.subscription()))
-                        .object("assignment", assignment(member.assignment()))
-                : json.bytes("subscription", member.subscription()).bytes("assignment", member.assignment());
+                ? json.with("subscription", subscription(member.subscription()))
+                        .with("assignment", assignment(member.assignment()))
+                : json.with("subscription", member.subscription()).with("assignment", member.assignment());
     }
 
     private static JsonObject subscription(byte[] bytes) {
@@ -52,17 +52,17 @@ final class GroupJson {
         short version = reader.readShort("version");
         ConsumerProtocolSubscription subscription = new ConsumerProtocolSubscription(reader, version);
         JsonObject json = new JsonObject()
-                .strings("topics", subscription.topics())
-                .string("userData", base64(subscription.userData()));
+                .with("topics", subscription.topics())
+                .with("userData", base64(subscription.userData()));
         if (version >= 1) {
             List<JsonObject> owned = new ArrayList<>();
             subscription.ownedPartitions().forEach(each -> owned.add(topic(each.topic(), each.partitions())));
-            json.objects("ownedPartitions", owned);
+            json.with("ownedPartitions", owned);
         }
         if (version >= 2) {
-            json.number("generationId", subscription.generationId());
+            json.with("generationId", subscription.generationId());
         }
-        return version >= 3 ? json.string("rackId", subscription.rackId()) : json;
+        return version >= 3 ? json.with("rackId", subscription.rackId()) : json;
     }
 
     private static JsonObject assignment(byte[] bytes) {
@@ -71,13 +71,11 @@ final class GroupJson {
         ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment(reader, version);
         List<JsonObject> assigned = new ArrayList<>();
         assignment.assignedPartitions().forEach(each -> assigned.add(topic(each.topic(), each.partitions())));
-        return new JsonObject()
-                .objects("assignedPartitions", assigned)
-                .string("userData", base64(assignment.userData()));
+        return new JsonObject().with("assignedPartitions", assigned).with("userData", base64(assignment.userData()));
     }
 
     private static JsonObject topic(String name, List<Integer> partitions) {
-        return new JsonObject().string("topic", name).numbers("partitions", partitions);
+        return new JsonObject().with("topic", name).with("partitions", partitions);
     }
 
     private static String base64(ByteBuffer bytes) {

@@ -59,14 +59,14 @@ final class OffsetsDecoder implements RecordDecoder {
         MessageReader reader = new MessageReader(bytes);
         JsonObject data = new JsonObject();
         if (type == GROUP_METADATA_KEY) {
-            data.string("group", new GroupMetadataKey(reader, type).group());
+            data.with("group", new GroupMetadataKey(reader, type).group());
         } else {
             OffsetCommitKey key = new OffsetCommitKey(reader, type);
-            data.string("group", key.group()).string("topic", key.topic()).number("partition", key.partition());
+            data.with("group", key.group()).with("topic", key.topic()).with("partition", key.partition());
         }
         return new JsonObject()
-                .string("type", Short.toString(type))
-                .object("data", data)
+                .with("type", Short.toString(type))
+                .with("data", data)
                 .toString();
     }
 
@@ -77,17 +77,17 @@ final class OffsetsDecoder implements RecordDecoder {
                 ? GroupJson.of(new GroupMetadataValue(reader, version), version)
                 : offset(new OffsetCommitValue(reader, version), version);
         return new JsonObject()
-                .string("version", Short.toString(version))
-                .object("data", data)
+                .with("version", Short.toString(version))
+                .with("data", data)
                 .toString();
     }
 
     private static JsonObject offset(OffsetCommitValue value, short version) {
-        JsonObject json = new JsonObject().number("offset", value.offset());
+        JsonObject json = new JsonObject().with("offset", value.offset());
         if (version >= 3) {
-            json.number("leaderEpoch", value.leaderEpoch());
+            json.with("leaderEpoch", value.leaderEpoch());
         }
-        json.string("metadata", value.metadata()).number("commitTimestamp", value.commitTimestamp());
-        return version == 1 ? json.number("expireTimestamp", value.expireTimestamp()) : json;
+        json.with("metadata", value.metadata()).with("commitTimestamp", value.commitTimestamp());
+        return version == 1 ? json.with("expireTimestamp", value.expireTimestamp()) : json;
     }
 }

@@ -8,6 +8,6 @@ final class Events {
 
     /** Starts an event with the current time. The caller adds the other fields. */
     static JsonObject now(String name) {
-        return new JsonObject().number("timestamp", System.currentTimeMillis()).string("name", name);
+        return new JsonObject().with("timestamp", System.currentTimeMillis()).with("name", name);
     }
 }

@@ -221,9 +221,9 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
             long last = read.get(read.size() - 1).offset();
             offsets.put(partition, new OffsetAndMetadata(last + 1));
             summaries.add(ofPartition(partition)
-                    .number("count", read.size())
-                    .number("minOffset", read.get(0).offset())
-                    .number("maxOffset", last));
+                    .with("count", read.size())
+                    .with("minOffset", read.get(0).offset())
+                    .with("maxOffset", last));
             if (verbose) {
                 read.forEach(this::printRecord);
             }
@@ -232,17 +232,17 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
                 break;
             }
         }
-        print(Events.now("records_consumed").number("count", records.count()).objects("partitions", summaries));
+        print(Events.now("records_consumed").with("count", records.count()).with("partitions", summaries));
         return offsets;
     }
 
     private void printRecord(ConsumerRecord<String, String> record) {
         print(Events.now("record_data")
-                .string("key", record.key())
-                .string("value", record.value())
-                .string("topic", record.topic())
-                .number("partition", record.partition())
-                .number("offset", record.offset()));
+                .with("key", record.key())
+                .with("value", record.value())
+                .with("topic", record.topic())
+                .with("partition", record.partition())
+                .with("offset", record.offset()));
     }
 
     private void commit(Consumer<String, String> consumer, Map<TopicPartition, OffsetAndMetadata> offsets) {
@@ -261,12 +261,12 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
     private void printCommit(Map<TopicPartition, OffsetAndMetadata> offsets, RuntimeException failure) {
         List<JsonObject> committed = new ArrayList<>();
         offsets.forEach(
-                (partition, offset) -> committed.add(ofPartition(partition).number("offset", offset.offset())));
-        JsonObject event = Events.now("offsets_committed").objects("offsets", committed);
+                (partition, offset) -> committed.add(ofPartition(partition).with("offset", offset.offset())));
+        JsonObject event = Events.now("offsets_committed").with("offsets", committed);
         if (failure != null) {
-            event.string("error", failure.getMessage());
+            event.with("error", failure.getMessage());
         }
-        print(event.truth("success", failure == null));
+        print(event.with("success", failure == null));
     }
 
     @Override
@@ -282,11 +282,11 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
     private void printPartitions(String event, Collection<TopicPartition> partitions) {
         List<JsonObject> shown = new ArrayList<>();
         partitions.forEach(partition -> shown.add(ofPartition(partition)));
-        print(Events.now(event).objects("partitions", shown));
+        print(Events.now(event).with("partitions", shown));
     }
 
     private static JsonObject ofPartition(TopicPartition partition) {
-        return new JsonObject().string("topic", partition.topic()).number("partition", partition.partition());
+        return new JsonObject().with("topic", partition.topic()).with("partition", partition.partition());
     }
 
     private void print(JsonObject event) {

@@ -163,11 +163,11 @@ public final class VerifiableProducer extends Tool {
     private void onCompletion(ProducerRecord<String, String> record, RecordMetadata metadata, Exception failure) {
         if (failure == null) {
             JsonObject event = Events.now("producer_send_success")
-                    .string("key", record.key())
-                    .string("value", record.value())
-                    .number("offset", metadata.offset())
-                    .string("topic", metadata.partition().topic())
-                    .number("partition", metadata.partition().partition());
+                    .with("key", record.key())
+                    .with("value", record.value())
+                    .with("offset", metadata.offset())
+                    .with("topic", metadata.partition().topic())
+                    .with("partition", metadata.partition().partition());
             synchronized (this) {
                 acked++;
                 print(event);
@@ -181,11 +181,11 @@ public final class VerifiableProducer extends Tool {
                 ? "org.apache.kafka.common.errors.TimeoutException"
                 : kafkaName(failure);
         print(Events.now("producer_send_error")
-                .string("topic", record.topic())
-                .string("key", record.key())
-                .string("value", record.value())
-                .string("exception", "class " + name)
-                .string("message", failure.getMessage()));
+                .with("topic", record.topic())
+                .with("key", record.key())
+                .with("value", record.value())
+                .with("exception", "class " + name)
+                .with("message", failure.getMessage()));
     }
 
     private void finish(Producer<String, String> producer, long startMs) {
@@ -194,10 +194,10 @@ public final class VerifiableProducer extends Tool {
         synchronized (this) {
             double seconds = (System.currentTimeMillis() - startMs) / 1000.0;
             print(Events.now("tool_data")
-                    .number("sent", sent)
-                    .number("acked", acked)
-                    .number("target_throughput", rate)
-                    .fraction("avg_throughput", acked / seconds));
+                    .with("sent", sent)
+                    .with("acked", acked)
+                    .with("target_throughput", rate)
+                    .with("avg_throughput", acked / seconds));
         }
         out.flush();
     }

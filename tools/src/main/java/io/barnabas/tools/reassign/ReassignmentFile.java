@@ -106,13 +106,13 @@ record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, String> fol
         List<JsonObject> partitions = new ArrayList<>();
         new TreeMap<>(assignment)
                 .forEach((partition, replicas) -> partitions.add(new JsonObject()
-                        .string("topic", partition.topic())
-                        .number("partition", partition.partition())
-                        .numbers("replicas", replicas)
-                        .strings("log_dirs", Collections.nCopies(replicas.size(), ANY))));
+                        .with("topic", partition.topic())
+                        .with("partition", partition.partition())
+                        .with("replicas", replicas)
+                        .with("log_dirs", Collections.nCopies(replicas.size(), ANY))));
         return new JsonObject()
-                .number("version", VERSION)
-                .objects("partitions", partitions)
+                .with("version", VERSION)
+                .with("partitions", partitions)
                 .toString();
     }
 }

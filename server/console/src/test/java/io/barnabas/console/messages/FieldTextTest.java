@@ -72,6 +72,12 @@ class FieldTextTest {
     }
 
     @Test
+    void shouldChangeOnlyWhiteSpaceOutsideOfStrings() {
+        assertEquals(
+                "[\n  \"a\\\", [\\u202e: \\\\\",\n  {}\n]", JsonText.format(" [ \"a\\\", [\\u202e: \\\\\" ,\t{\n} ] "));
+    }
+
+    @Test
     void shouldNotTurnDeepJsonIntoVeryLongText() {
         String values = "1,".repeat(5_000) + "1";
         assertNull(JsonText.format("[".repeat(30) + values + "]".repeat(30)));
