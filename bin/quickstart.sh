@@ -3,6 +3,7 @@
 # run again at any time. It uses the servers that are already running.
 set -u
 bin_dir=$(cd "$(dirname "$0")" && pwd)
+source "$bin_dir/functions.bash"
 base_dir=$(cd "$bin_dir/.." && pwd)
 cd "$base_dir" || exit 1
 topic=orders
@@ -10,29 +11,6 @@ wait_seconds=60
 
 say() { printf '\n==> %s\n' "$*"; }
 die() { printf '\nquickstart: %s\n' "$*" >&2; exit 1; }
-
-# property FILE KEY DEFAULT: the last setting of the key wins, as in Java.
-property() {
-  local value
-  value=$(sed -n "s/^[[:space:]]*$2[[:space:]]*=[[:space:]]*\(.*[^[:space:]]\)[[:space:]]*\$/\1/p" "$1" | tail -n 1)
-  echo "${value:-$3}"
-}
-
-listens() { (exec 3<>"/dev/tcp/$1/$2") 2>/dev/null; }
-
-# holder PORT: prints the process that listens on the port, if this user can see it.
-holder() {
-  local line
-  line=$(ss -Hltnp "sport = :$1" 2>/dev/null || netstat -tlnp 2>/dev/null | grep ":$1 ")
-  line=$(sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1 (PID \2)/p; s/.* \([0-9]*\)\/\([^ ]*\) *$/\2 (PID \1)/p' <<< "$line" | head -n 1)
-  echo "${line:-another process}"
-}
-
-is_zookeeper() {
-  local answer
-  answer=$( (exec 3<>"/dev/tcp/$1/$2" && printf srvr >&3 && timeout 3 head -c 9 <&3) 2>/dev/null)
-  [ "$answer" = Zookeeper ]
-}
 
 answers() { timeout 10 "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
 

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Functions that bin/barnabas, bin/quickstart.sh and scripts/cluster share.
+
+# property FILE KEY [DEFAULT]: the last setting of the key wins, as in Java.
+property() {
+  local value
+  value=$(sed -n "s/^[[:space:]]*$2[[:space:]]*=[[:space:]]*\(.*[^[:space:]]\)[[:space:]]*\$/\1/p" "$1" | tail -n 1)
+  echo "${value:-${3-}}"
+}
+
+# pause SECONDS: like sleep, without starting a program.
+pause() { read -rt "$1" <> <(:) || :; }
+
+# listens HOST PORT
+listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
+
+# is_zookeeper HOST PORT
+is_zookeeper() {
+  [ "$( (exec 3<> "/dev/tcp/$1/$2" && printf srvr >&3 && timeout 3 head -c 9 <&3) 2> /dev/null)" = Zookeeper ]
+}
+
+# holder PORT: prints the process that listens on the port, if this user can see it.
+holder() {
+  local line
+  line=$(ss -Hltnp "sport = :$1" 2> /dev/null || netstat -tlnp 2> /dev/null | grep ":$1 ")
+  line=$(sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1 (PID \2)/p; s/.* \([0-9]*\)\/\([^ ]*\) *$/\2 (PID \1)/p' <<< "$line" | head -n 1)
+  echo "${line:-another process}"
+}
