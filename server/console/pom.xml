@@ -36,6 +36,11 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-http</artifactId>
     </dependency>
+    <!-- Recognizes JSON in messages and schemas. It is loaded when the first one is shown. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- HTML templates that are compiled with the module, and escape values for their place in the page. -->
     <dependency>
       <groupId>gg.jte</groupId>
@@ -53,6 +58,12 @@
       <artifactId>barnabas-broker</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- A broker loads it from libs/schemas. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-schemas</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

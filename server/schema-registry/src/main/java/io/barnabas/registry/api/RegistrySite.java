@@ -1,20 +1,19 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.clients.errors.TimeoutException;
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
+import io.barnabas.registry.access.Cors;
 import io.barnabas.registry.access.Users;
-import io.barnabas.registry.access.WebPages;
 import io.barnabas.registry.service.RegistryException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,29 +31,18 @@ final class RegistrySite implements Site, AutoCloseable {
     private static final long IDLE_S = 30;
 
     private final Router router;
-    private final WebPages webPages;
+    private final Cors cors;
     /** Null if no login is necessary. */
     private final Users users;
 
-    private final ThreadPoolExecutor readers = newThreads("registry-reads");
+    private final ThreadPoolExecutor readers = DaemonThreads.pool("registry-reads", THREADS, MAX_WAITING, IDLE_S);
     /** They may wait for an election. Requests that only read must not wait for them. */
-    private final ThreadPoolExecutor changers = newThreads("registry-changes");
+    private final ThreadPoolExecutor changers = DaemonThreads.pool("registry-changes", THREADS, MAX_WAITING, IDLE_S);
 
-    RegistrySite(Router router, WebPages webPages, Users users) {
+    RegistrySite(Router router, Cors cors, Users users) {
         this.router = router;
-        this.webPages = webPages;
+        this.cors = cors;
         this.users = users;
-    }
-
-    private static ThreadPoolExecutor newThreads(String name) {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), work -> {
-                    Thread thread = new Thread(work, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
     }
 
     @Override
@@ -68,7 +56,7 @@ final class RegistrySite implements Site, AutoCloseable {
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         try {
             (isRead ? readers : changers)
-                    .execute(() -> reply.accept(respond(request).withHeaders(webPages.headers(request))));
+                    .execute(() -> reply.accept(respond(request).withHeaders(cors.headers(request))));
         } catch (RejectedExecutionException e) {
             reply.accept(refusal(503, "Too many requests wait. Try again in a second.")
                     .withHeaders(Map.of("Retry-After", "1")));
@@ -86,12 +74,12 @@ final class RegistrySite implements Site, AutoCloseable {
 
     /** The response to a request that gets no thread, or null. Does not block. */
     private Response unlessAdmitted(Request request) {
-        String refusal = webPages.refusal(request);
+        String refusal = cors.refusal(request);
         if (refusal != null) {
             return refusal(403, refusal);
         }
-        if (webPages.isQuestion(request)) {
-            return Response.text(200, "", webPages.headers(request));
+        if (cors.isPreflight(request)) {
+            return Response.text(200, "", cors.headers(request));
         }
         if (users != null && !users.accept(request.header("Authorization"))) {
             return refusal(401, "Unauthorized")
