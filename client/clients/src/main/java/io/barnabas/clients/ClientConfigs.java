@@ -34,9 +34,9 @@ public final class ClientConfigs {
     private ClientConfigs() {}
 
     /** The shared keys, with the defaults of one kind of client. */
-    public static List<ConfigKey> keys(
+    public static List<ConfigKey<?>> keys(
             String clientId, int requestTimeoutMs, int sendBufferBytes, int receiveBufferBytes) {
-        List<ConfigKey> keys = new ArrayList<>();
+        List<ConfigKey<?>> keys = new ArrayList<>();
         keys.add(ConfigKey.list(
                 BOOTSTRAP_SERVERS, List.of(), Importance.HIGH, "Where to start: host:port, comma separated."));
         keys.add(ConfigKey.string(
@@ -55,15 +55,15 @@ public final class ClientConfigs {
         return keys;
     }
 
-    private static ConfigKey milliseconds(String name, int defaultValue, String doc) {
+    private static ConfigKey<?> milliseconds(String name, int defaultValue, String doc) {
         return ConfigKey.int32(name, defaultValue, Importance.MEDIUM, doc).atLeast(0);
     }
 
-    private static ConfigKey duration(String name, long defaultValue, String doc) {
+    private static ConfigKey<?> duration(String name, long defaultValue, String doc) {
         return ConfigKey.int64(name, defaultValue, Importance.LOW, doc).atLeast(0);
     }
 
-    private static ConfigKey bytes(String name, int defaultValue, String doc) {
+    private static ConfigKey<?> bytes(String name, int defaultValue, String doc) {
         return ConfigKey.int32(name, defaultValue, Importance.MEDIUM, doc).atLeast(-1);
     }
 

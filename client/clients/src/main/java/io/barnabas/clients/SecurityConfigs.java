@@ -62,8 +62,8 @@ final class SecurityConfigs {
 
     private SecurityConfigs() {}
 
-    static List<ConfigKey> keys() {
-        List<ConfigKey> keys = new ArrayList<>();
+    static List<ConfigKey<?>> keys() {
+        List<ConfigKey<?>> keys = new ArrayList<>();
         keys.add(string(
                         ClientConfigs.SECURITY_PROTOCOL,
                         SecurityProtocol.PLAINTEXT.name(),
@@ -78,7 +78,7 @@ final class SecurityConfigs {
         return keys;
     }
 
-    private static List<ConfigKey> saslKeys() {
+    private static List<ConfigKey<?>> saslKeys() {
         return List.of(
                 string(MECHANISM, "GSSAPI", MEDIUM, "SASL mechanism of the login."),
                 password(JAAS, MEDIUM, "Login entry with the credentials, in the format of JAAS."),
@@ -103,7 +103,7 @@ final class SecurityConfigs {
                         .between(0, 3600));
     }
 
-    private static List<ConfigKey> kerberosKeys() {
+    private static List<ConfigKey<?>> kerberosKeys() {
         return List.of(
                 string("sasl.kerberos.service.name", null, MEDIUM, "First part of the brokers' Kerberos principal."),
                 string("sasl.kerberos.kinit.cmd", "/usr/bin/kinit", LOW, "Path of the command kinit."),
@@ -117,7 +117,7 @@ final class SecurityConfigs {
     }
 
     /** Clients accept the settings of brokers, too, because Kafka's clients do. */
-    private static List<ConfigKey> oauthKeys() {
+    private static List<ConfigKey<?>> oauthKeys() {
         return List.of(
                 string("sasl.oauthbearer.token.endpoint.url", null, MEDIUM, "Server, or file:, with tokens."),
                 bool("sasl.oauthbearer.header.urlencode", false, LOW, "Whether to encode the id and secret for URLs."),

@@ -26,9 +26,9 @@ class ClientConfigsTest {
 
     /** Every shared duration set to the largest long. */
     private static Map<String, Object> longest() {
-        List<ConfigKey> keys = ClientConfigs.keys("", 30_000, -1, -1);
+        List<ConfigKey<?>> keys = ClientConfigs.keys("", 30_000, -1, -1);
         Map<String, String> settings = new HashMap<>();
-        for (ConfigKey key : keys) {
+        for (ConfigKey<?> key : keys) {
             if (key.type() == ConfigType.LONG) {
                 settings.put(key.name(), Long.toString(Long.MAX_VALUE));
             }
@@ -77,7 +77,7 @@ class ClientConfigsTest {
         Set<String> missing = new TreeSet<>(KAFKAS.names());
         missing.removeIf(
                 name -> !name.startsWith("ssl.") && !name.startsWith("sasl.") && !name.startsWith("security."));
-        for (ConfigKey key : SecurityConfigs.keys()) {
+        for (ConfigKey<?> key : SecurityConfigs.keys()) {
             org.apache.kafka.common.config.ConfigDef.ConfigKey kafkas =
                     KAFKAS.configKeys().get(key.name());
             assertEquals(kafkas.type.name(), key.type().name(), key.name());
@@ -95,7 +95,7 @@ class ClientConfigsTest {
         assertEquals(Set.of(), missing);
     }
 
-    private static void assertSameRange(ConfigKey key) {
+    private static void assertSameRange(ConfigKey<?> key) {
         for (String value : List.of(
                 "-1",
                 "0",

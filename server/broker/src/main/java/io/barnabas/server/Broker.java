@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Node;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ClusterCoordination;
@@ -14,6 +15,9 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.QuotaConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.controller.AlterPartitionManager;
 import io.barnabas.server.controller.ControlledShutdown;
 import io.barnabas.server.controller.ControllerChangeLogger;
@@ -62,8 +66,6 @@ import java.util.concurrent.TimeUnit;
  * {@link #start}.
  */
 public final class Broker {
-    private static final String SOCKET_TIMEOUT = "controller.socket.timeout.ms";
-
     private final int brokerId;
     private final KafkaConfig config;
     private final DynamicBrokerConfig dynamicConfig;
@@ -116,7 +118,7 @@ public final class Broker {
                 controllerFinder,
                 ports.links(),
                 protocol,
-                config.getInt(SOCKET_TIMEOUT),
+                config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
                 executors.coordinatorTimers(),
                 ports.time());
         this.transactionVerifier = transactionVerifier(protocol);
@@ -129,8 +131,10 @@ public final class Broker {
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
         this.features = new BrokerFeatures(brokerId, config, metadataCache, replicaManager, this::endPointOf, ports);
-        ClientQuotas limits =
-                new ClientQuotas(windows("quota.window"), windows("controller.quota.window"), ports.time());
+        ClientQuotas limits = new ClientQuotas(
+                windows(QuotaConfigs.QUOTA_WINDOW_NUM, QuotaConfigs.QUOTA_WINDOW_SIZE_SECONDS),
+                windows(QuotaConfigs.CONTROLLER_QUOTA_WINDOW_NUM, QuotaConfigs.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS),
+                ports.time());
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
         this.services = services(clusterId);
         this.handlers = new RequestHandlers(allHandlers(), ports.authorizer(), ports.observer(), limits);
@@ -149,7 +153,7 @@ public final class Broker {
                 this::endPointOf,
                 ports.links(),
                 protocol,
-                config.getInt("request.timeout.ms"),
+                config.get(ServerConfigs.REQUEST_TIMEOUT_MS),
                 ports.time(),
                 ports.metrics());
     }
@@ -182,20 +186,19 @@ public final class Broker {
         ReplicationQuotas limits = new ReplicationQuotas(
                 brokerId,
                 new ReplicationQuotas.Windows(
-                        config.getInt("replication.quota.window.num"),
-                        TimeUnit.SECONDS.toMillis(config.getInt("replication.quota.window.size.seconds")),
-                        config.getInt("alter.log.dirs.replication.quota.window.num"),
+                        config.get(QuotaConfigs.REPLICATION_QUOTA_WINDOW_NUM),
+                        TimeUnit.SECONDS.toMillis(config.get(QuotaConfigs.REPLICATION_QUOTA_WINDOW_SIZE_SECONDS)),
+                        config.get(QuotaConfigs.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_NUM),
                         TimeUnit.SECONDS.toMillis(
-                                config.getInt("alter.log.dirs.replication.quota.window.size.seconds"))),
+                                config.get(QuotaConfigs.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_SIZE_SECONDS))),
                 ports.time()::milliseconds);
         dynamicConfig.addListener(
                 configs -> limits.onBrokerConfig(configs.defaultOverrides(), configs.brokerOverrides()));
         return limits;
     }
 
-    private QuotaWindows windows(String prefix) {
-        return new QuotaWindows(
-                config.getInt(prefix + ".num"), TimeUnit.SECONDS.toMillis(config.getInt(prefix + ".size.seconds")));
+    private QuotaWindows windows(ConfigKey<Integer> count, ConfigKey<Integer> seconds) {
+        return new QuotaWindows(config.get(count), TimeUnit.SECONDS.toMillis(config.get(seconds)));
     }
 
     private ApiServices services(String clusterId) {
@@ -273,7 +276,7 @@ public final class Broker {
                         new ControllerChannelManager(
                                 brokerId,
                                 config.listeners().controllerListenerName(),
-                                config.getInt(SOCKET_TIMEOUT),
+                                config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
                                 localBroker,
                                 ports.links(),
                                 ports.time(),
@@ -314,8 +317,8 @@ public final class Broker {
                 config.uncleanLeaderElectionEnable(),
                 new ControllerConfig.LeaderRebalance(
                         config.autoLeaderRebalanceEnable(),
-                        config.getLong("leader.imbalance.check.interval.seconds"),
-                        config.getInt("leader.imbalance.per.broker.percentage")));
+                        config.get(ReplicationConfigs.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS),
+                        config.get(ReplicationConfigs.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE)));
     }
 
     /** Stops serving the partitions of a failed log directory, and notifies the controller. */
@@ -377,10 +380,10 @@ public final class Broker {
                         controllerFinder,
                         linkToController,
                         new ControlledShutdown.Settings(
-                                config.getBoolean("controlled.shutdown.enable"),
-                                config.getInt("controlled.shutdown.max.retries"),
-                                config.getLong("controlled.shutdown.retry.backoff.ms"),
-                                config.getInt(SOCKET_TIMEOUT)),
+                                config.get(ReplicationConfigs.CONTROLLED_SHUTDOWN_ENABLE),
+                                config.get(ReplicationConfigs.CONTROLLED_SHUTDOWN_MAX_RETRIES),
+                                config.get(ReplicationConfigs.CONTROLLED_SHUTDOWN_RETRY_BACKOFF_MS),
+                                config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS)),
                         ports.time())
                 .run();
     }

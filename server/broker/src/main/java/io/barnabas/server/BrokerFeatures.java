@@ -4,6 +4,7 @@ import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
@@ -112,7 +113,9 @@ public final class BrokerFeatures {
                 producerIds,
                 new TransactionMarkerSender(
                         new TransactionMarkerSender.Settings(
-                                brokerId, protocol.writeTxnMarkersVersion(), config.getInt("request.timeout.ms")),
+                                brokerId,
+                                protocol.writeTxnMarkersVersion(),
+                                config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),
                         ports.links(),
                         endPoints,
                         metadataCache,

@@ -1,14 +1,20 @@
 package io.barnabas.server;
 
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.BrokerReconfigurable;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.fetcher.LeaderFetchers;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.cleaner.LogCleaner;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -34,24 +40,25 @@ final class BrokerReconfigurables {
     /** The expiration time of idle producers. It applies from the next check on. */
     static BrokerReconfigurable producers(LogManager logManager) {
         return new Part(
-                Set.of("producer.id.expiration.ms"),
-                config -> logManager.updateProducerIdExpirationMs(config.getInt("producer.id.expiration.ms")));
+                names(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS),
+                config -> logManager.updateProducerIdExpirationMs(
+                        config.get(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS)));
     }
 
     /** Every request with a transaction reads whether transactions are verified. */
     static BrokerReconfigurable verification() {
-        return new Part(Set.of("transaction.partition.verification.enable"), config -> {});
+        return new Part(names(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE), config -> {});
     }
 
     /** How many connections there may be. */
     static BrokerReconfigurable connections(SocketServer socketServer) {
         return new Part(
-                Set.of(
-                        "max.connections",
-                        "max.connections.per.ip",
-                        "max.connections.per.ip.overrides",
-                        "max.connection.creation.rate",
-                        "listeners"),
+                names(
+                        NetworkConfigs.MAX_CONNECTIONS,
+                        NetworkConfigs.MAX_CONNECTIONS_PER_IP,
+                        NetworkConfigs.MAX_CONNECTIONS_PER_IP_OVERRIDES,
+                        NetworkConfigs.MAX_CONNECTION_CREATION_RATE,
+                        NetworkConfigs.LISTENERS),
                 config -> socketServer.updateConnectionLimits(Listeners.connectionLimits(config)));
     }
 
@@ -63,19 +70,28 @@ final class BrokerReconfigurables {
     /** Threads, memory and speed of compaction. */
     static BrokerReconfigurable cleaner(LogCleaner cleaner) {
         return new Part(
-                Set.of(
-                        "log.cleaner.threads",
-                        "log.cleaner.dedupe.buffer.size",
-                        "log.cleaner.io.buffer.load.factor",
-                        "log.cleaner.io.buffer.size",
-                        "log.cleaner.io.max.bytes.per.second",
-                        "log.cleaner.backoff.ms"),
+                names(
+                        LogCleanerConfigs.LOG_CLEANER_THREADS,
+                        LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE,
+                        LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR,
+                        LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_SIZE,
+                        LogCleanerConfigs.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND,
+                        LogCleanerConfigs.LOG_CLEANER_BACKOFF_MS),
                 config -> cleaner.reconfigure(LogSettings.cleaner(config)));
     }
 
     /** How many fetchers there are for each leader. */
     static BrokerReconfigurable fetchers(LeaderFetchers fetchers) {
         return new Part(
-                Set.of("num.replica.fetchers"), config -> fetchers.resize(config.getInt("num.replica.fetchers")));
+                names(ReplicationConfigs.NUM_REPLICA_FETCHERS),
+                config -> fetchers.resize(config.get(ReplicationConfigs.NUM_REPLICA_FETCHERS)));
+    }
+
+    private static Set<String> names(ConfigKey<?>... keys) {
+        Set<String> names = new HashSet<>();
+        for (ConfigKey<?> key : keys) {
+            names.add(key.name());
+        }
+        return names;
     }
 }

@@ -10,6 +10,8 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.NettyBrokerLinks;
 import io.barnabas.server.network.SocketServer;
@@ -159,7 +161,7 @@ public final class KafkaServer {
         logManager.setLogDirFailureListener(this::onLogDirFailure);
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
-        if (config.getBoolean("log.cleaner.enable")) {
+        if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
             cleaner.register(monitoring.metrics());
@@ -232,7 +234,7 @@ public final class KafkaServer {
 
     /** Has all ACLs before a listener accepts requests. */
     private Authorizer authorizer() {
-        if (config.getString("authorizer.class.name").isEmpty()) {
+        if (config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty()) {
             return Authorizer.ALLOW_ALL;
         }
         authorizer = BrokerAuthorizer.start(config, coordination, threads.scheduler(), monitoring.metrics());

@@ -3,6 +3,7 @@ package io.barnabas.server;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
+import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.network.ListenerEndpoint;
 import io.barnabas.server.network.SocketServerConfig;
 import io.barnabas.server.security.listener.BrokerSecurity;
@@ -22,14 +23,15 @@ final class Listeners {
         return new SocketServerConfig(
                 brokerId,
                 endpoints(config, security.listeners(config)),
-                networkThreads(config.getInt("num.network.threads")),
+                networkThreads(config.get(NetworkConfigs.NUM_NETWORK_THREADS)),
                 new SocketServerConfig.SocketOptions(
-                        config.getInt("socket.send.buffer.bytes"),
-                        config.getInt("socket.receive.buffer.bytes"),
-                        config.getInt("socket.listen.backlog.size")),
+                        config.get(NetworkConfigs.SOCKET_SEND_BUFFER_BYTES),
+                        config.get(NetworkConfigs.SOCKET_RECEIVE_BUFFER_BYTES),
+                        config.get(NetworkConfigs.SOCKET_LISTEN_BACKLOG_SIZE)),
                 connectionLimits(config),
                 new SocketServerConfig.RequestLimits(
-                        config.getInt("socket.request.max.bytes"), config.getLong("queued.max.request.bytes")));
+                        config.get(NetworkConfigs.SOCKET_REQUEST_MAX_BYTES),
+                        config.get(NetworkConfigs.QUEUED_MAX_REQUEST_BYTES)));
     }
 
     /** @param protections by the names of the listeners */
@@ -50,11 +52,11 @@ final class Listeners {
 
     static SocketServerConfig.ConnectionLimits connectionLimits(KafkaConfig config) {
         return new SocketServerConfig.ConnectionLimits(
-                config.getInt("max.connections"),
-                config.getInt("max.connections.per.ip"),
+                config.get(NetworkConfigs.MAX_CONNECTIONS),
+                config.get(NetworkConfigs.MAX_CONNECTIONS_PER_IP),
                 config.maxConnectionsPerIpOverrides(),
-                config.getLong("connections.max.idle.ms"),
-                config.getInt("max.connection.creation.rate"),
+                config.get(NetworkConfigs.CONNECTIONS_MAX_IDLE_MS),
+                config.get(NetworkConfigs.MAX_CONNECTION_CREATION_RATE),
                 listenerLimits(config),
                 config.listeners().listeners().size() > 1 ? config.listeners().interBrokerListenerName() : null);
     }

@@ -2,6 +2,10 @@ package io.barnabas.server;
 
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.storage.log.LogDirLimits;
 import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.log.cleaner.CleanerSettings;
@@ -12,27 +16,27 @@ final class LogSettings {
 
     static CleanerSettings cleaner(KafkaConfig config) {
         return new CleanerSettings(
-                config.getInt("log.cleaner.threads"),
-                config.getLong("log.cleaner.dedupe.buffer.size"),
-                config.getDouble("log.cleaner.io.buffer.load.factor"),
-                config.getInt("log.cleaner.io.buffer.size"),
-                config.getDouble("log.cleaner.io.max.bytes.per.second"),
-                config.getLong("log.cleaner.backoff.ms"));
+                config.get(LogCleanerConfigs.LOG_CLEANER_THREADS),
+                config.get(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
+                config.get(LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
+                config.get(LogCleanerConfigs.LOG_CLEANER_IO_BUFFER_SIZE),
+                config.get(LogCleanerConfigs.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),
+                config.get(LogCleanerConfigs.LOG_CLEANER_BACKOFF_MS));
     }
 
     static LogManagerSettings of(KafkaConfig config) {
         return new LogManagerSettings(
                 config.logDirs(),
-                config.getInt("num.recovery.threads.per.data.dir"),
-                config.getLong("log.initial.task.delay.ms"),
-                config.getLong("log.retention.check.interval.ms"),
-                config.getLong("log.flush.scheduler.interval.ms"),
-                config.getInt("log.flush.offset.checkpoint.interval.ms"),
-                config.getInt("log.flush.start.offset.checkpoint.interval.ms"),
-                config.getInt("producer.id.expiration.ms"),
-                config.getInt("producer.id.expiration.check.interval.ms"),
+                config.get(LogConfigs.NUM_RECOVERY_THREADS_PER_DATA_DIR),
+                config.get(LogConfigs.LOG_INITIAL_TASK_DELAY_MS),
+                config.get(LogRetentionConfigs.LOG_RETENTION_CHECK_INTERVAL_MS),
+                config.get(LogRetentionConfigs.LOG_FLUSH_SCHEDULER_INTERVAL_MS),
+                config.get(LogRetentionConfigs.LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS),
+                config.get(LogRetentionConfigs.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS),
+                config.get(TransactionConfigs.PRODUCER_ID_EXPIRATION_MS),
+                config.get(TransactionConfigs.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS),
                 new LogDirLimits(
-                        config.getLong(BarnabasConfigs.LOG_DIR_UNFLUSHED_BYTES),
-                        config.getLong(BarnabasConfigs.LOG_DIR_RESERVED_BYTES)));
+                        config.get(BarnabasConfigs.LOG_DIR_UNFLUSHED_BYTES),
+                        config.get(BarnabasConfigs.LOG_DIR_RESERVED_BYTES)));
     }
 }

@@ -49,7 +49,7 @@ final class Monitoring {
     /** Counts all requests, and logs them as configured. */
     RequestObserver observer(KafkaConfig config, Time time) {
         RequestObserver all = requests.and(new RequestLogger(LoggerFactory.getLogger(RequestLogger.LOGGER)));
-        long slowMs = config.getLong(BarnabasConfigs.SLOW_REQUEST_MS);
+        long slowMs = config.get(BarnabasConfigs.SLOW_REQUEST_MS);
         if (slowMs == 0) {
             return all;
         }
@@ -64,8 +64,7 @@ final class Monitoring {
 
     /** Starts the readers. The broker serves requests already, because they must not delay its start. */
     void start(BrokerView broker, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
-        boolean wantsHttp =
-                !broker.config().getString(BarnabasConfigs.HTTP_LISTENER).isEmpty();
+        boolean wantsHttp = !broker.config().get(BarnabasConfigs.HTTP_LISTENER).isEmpty();
         boolean wantsJmx = mayUseJmx && JmxReporter.isWanted();
         Runnable register = () -> register(broker, clusterId, sockets, scheduler);
         scheduler.execute(() -> {

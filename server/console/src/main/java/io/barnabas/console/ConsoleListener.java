@@ -125,11 +125,11 @@ public final class ConsoleListener implements HttpListener {
 
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
-        String name = broker.config().getString(BarnabasConfigs.CLUSTER_NAME);
+        String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
         Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix);
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
-        boolean actions = broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS);
+        boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
         Map<String, Page> pages = new HashMap<>();
         History history = new History();
         pages.putAll(closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates))
@@ -151,7 +151,7 @@ public final class ConsoleListener implements HttpListener {
                     groups,
                     offsets,
                     metadata,
-                    IntegrationPages.connect(broker.config().getString(BarnabasConfigs.CONNECT_URL))));
+                    IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
             changes.put(ActionPages.PRODUCE, threads.site(pages.remove(ActionPages.PRODUCE)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }

@@ -45,7 +45,7 @@ final class LogDirCheck {
             } catch (IOException e) {
                 findings.add(Finding.fail(dir + " would be offline: " + e.getMessage()));
             }
-            long reserve = config.getLong(BarnabasConfigs.LOG_DIR_RESERVED_BYTES);
+            long reserve = config.get(BarnabasConfigs.LOG_DIR_RESERVED_BYTES);
             DiskSpace space = new DiskSpace(dir.toString(), Volume.of(dir), reserve, Time.SYSTEM);
             space.look();
             if (space.isFull()) {

@@ -96,8 +96,8 @@ public final class ConsumerConfig {
         }
     }
 
-    private static List<ConfigKey> keys() {
-        List<ConfigKey> keys = ClientConfigs.keys("", REQUEST_TIMEOUT_MS, SEND_BUFFER_BYTES, RECEIVE_BUFFER_BYTES);
+    private static List<ConfigKey<?>> keys() {
+        List<ConfigKey<?>> keys = ClientConfigs.keys("", REQUEST_TIMEOUT_MS, SEND_BUFFER_BYTES, RECEIVE_BUFFER_BYTES);
         keys.add(ConfigKey.string(GROUP_ID, null, Importance.HIGH, "The group; it names the client in logs."));
         keys.add(ConfigKey.string(AUTO_OFFSET_RESET, "latest", Importance.MEDIUM, "Where to begin without a position.")
                 .oneOf("latest", "earliest", "none"));
@@ -124,7 +124,7 @@ public final class ConsumerConfig {
         return keys;
     }
 
-    private static void addGroupKeys(List<ConfigKey> keys) {
+    private static void addGroupKeys(List<ConfigKey<?>> keys) {
         keys.add(ConfigKey.string(GROUP_INSTANCE_ID, null, Importance.MEDIUM, "Makes it a static member (KIP-345).")
                 .validatedBy(Validators.nonEmptyString()));
         keys.add(int32(SESSION_TIMEOUT_MS, 45_000, "How long a group does without a member's heartbeat, in ms.")
@@ -145,7 +145,7 @@ public final class ConsumerConfig {
         keys.add(ConfigKey.string(CLIENT_RACK, "", Importance.LOW, "Where this client is; told to the group."));
     }
 
-    private static ConfigKey int32(String name, int defaultValue, String doc) {
+    private static ConfigKey<?> int32(String name, int defaultValue, String doc) {
         return ConfigKey.int32(name, defaultValue, Importance.MEDIUM, doc);
     }
 

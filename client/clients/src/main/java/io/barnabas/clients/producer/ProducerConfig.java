@@ -64,8 +64,8 @@ public final class ProducerConfig {
     }
 
     /** Every key that this producer supports. */
-    static List<ConfigKey> keys() {
-        List<ConfigKey> keys = ClientConfigs.keys("", REQUEST_TIMEOUT_MS, SEND_BUFFER_BYTES, RECEIVE_BUFFER_BYTES);
+    static List<ConfigKey<?>> keys() {
+        List<ConfigKey<?>> keys = ClientConfigs.keys("", REQUEST_TIMEOUT_MS, SEND_BUFFER_BYTES, RECEIVE_BUFFER_BYTES);
         keys.add(ConfigKey.string(ACKS, "all", Importance.LOW, "How many replicas must have a record.")
                 .oneOf("all", "-1", "0", "1"));
         keys.add(int32(RETRIES, Integer.MAX_VALUE, "How often a batch is sent again.")
@@ -103,7 +103,7 @@ public final class ProducerConfig {
         return keys;
     }
 
-    private static List<ConfigKey> partitionerKeys() {
+    private static List<ConfigKey<?>> partitionerKeys() {
         return List.of(
                 ConfigKey.className(
                         PARTITIONER_CLASS, null, Importance.MEDIUM, "Who chooses partitions, by a known name."),
@@ -117,15 +117,15 @@ public final class ProducerConfig {
                         .atLeast(0));
     }
 
-    private static ConfigKey int32(String name, int defaultValue, String doc) {
+    private static ConfigKey<?> int32(String name, int defaultValue, String doc) {
         return ConfigKey.int32(name, defaultValue, Importance.MEDIUM, doc);
     }
 
-    private static ConfigKey int64(String name, Long defaultValue, String doc) {
+    private static ConfigKey<?> int64(String name, Long defaultValue, String doc) {
         return ConfigKey.int64(name, defaultValue, Importance.MEDIUM, doc);
     }
 
-    private static ConfigKey level(String codec, int defaultValue) {
+    private static ConfigKey<?> level(String codec, int defaultValue) {
         return int32("compression." + codec + ".level", defaultValue, "How hard " + codec + " works.");
     }
 

@@ -40,7 +40,7 @@ class ProducerConfigTest {
 
     @Test
     void shouldHaveKafkasKeysWithKafkasTypesAndDefaults() {
-        for (ConfigKey key : ProducerConfig.keys()) {
+        for (ConfigKey<?> key : ProducerConfig.keys()) {
             if (key.name().equals(ClientConfigs.BOOTSTRAP_TIMEOUT_MS)) {
                 continue;
             }

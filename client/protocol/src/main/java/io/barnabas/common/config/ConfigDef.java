@@ -10,16 +10,16 @@ import java.util.TreeMap;
 
 /** All settings of a program, by name. */
 public final class ConfigDef {
-    private final Map<String, ConfigKey> keys;
+    private final Map<String, ConfigKey<?>> keys;
 
-    private ConfigDef(Map<String, ConfigKey> keys) {
+    private ConfigDef(Map<String, ConfigKey<?>> keys) {
         this.keys = Collections.unmodifiableMap(keys);
     }
 
     /** @throws IllegalArgumentException when two keys have the same name */
-    public static ConfigDef of(Collection<ConfigKey> keys) {
-        Map<String, ConfigKey> byName = new TreeMap<>();
-        for (ConfigKey key : keys) {
+    public static ConfigDef of(Collection<ConfigKey<?>> keys) {
+        Map<String, ConfigKey<?>> byName = new TreeMap<>();
+        for (ConfigKey<?> key : keys) {
             if (byName.put(key.name(), key) != null) {
                 throw new IllegalArgumentException("configuration " + key.name() + " is defined twice");
             }
@@ -28,7 +28,7 @@ public final class ConfigDef {
     }
 
     /** All keys in alphabetical order. */
-    public Map<String, ConfigKey> keys() {
+    public Map<String, ConfigKey<?>> keys() {
         return keys;
     }
 
@@ -36,7 +36,7 @@ public final class ConfigDef {
         return keys.keySet();
     }
 
-    public Optional<ConfigKey> key(String name) {
+    public Optional<ConfigKey<?>> key(String name) {
         return Optional.ofNullable(keys.get(name));
     }
 
@@ -47,21 +47,9 @@ public final class ConfigDef {
      */
     public Map<String, Object> parse(Map<String, String> settings) {
         Map<String, Object> values = new HashMap<>(keys.size() * 2);
-        for (ConfigKey key : keys.values()) {
-            values.put(key.name(), valueOf(key, settings));
+        for (ConfigKey<?> key : keys.values()) {
+            values.put(key.name(), key.valueIn(settings));
         }
         return values;
-    }
-
-    private static Object valueOf(ConfigKey key, Map<String, String> settings) {
-        String text = settings.get(key.name());
-        if (text != null) {
-            return key.parse(text);
-        }
-        if (key.required()) {
-            throw new ConfigException(
-                    "Missing required configuration \"" + key.name() + "\" which has no default value.");
-        }
-        return key.defaultValue();
     }
 }

@@ -1,15 +1,17 @@
 package io.barnabas.common.config;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
  * One setting. Made by the factory of its type and refined by the fluent methods, each of which returns a copy.
  *
+ * @param <T> the class of its values, which {@link ConfigType#parse} gives
  * @param name the key as written in a properties file
  * @param type what its values are
- * @param defaultValue value when the key is absent, of the class {@link ConfigType#parse} gives; null for none
+ * @param defaultValue value when the key is absent; null for none
  * @param importance how likely an operator is to need it
  * @param doc one line: what it does, with its unit
  * @param validator which values are accepted, when not all of the type
@@ -17,10 +19,10 @@ import java.util.Optional;
  * @param internal left out of listings of all settings unless it is set
  * @param required there is no default: the key must be given
  */
-public record ConfigKey(
+public record ConfigKey<T>(
         String name,
         ConfigType type,
-        Object defaultValue,
+        T defaultValue,
         Importance importance,
         String doc,
         Optional<Validator> validator,
@@ -37,93 +39,95 @@ public record ConfigKey(
         Objects.requireNonNull(dynamicMode, "dynamicMode");
     }
 
-    private static ConfigKey key(String name, ConfigType type, Object defaultValue, Importance importance, String doc) {
-        return new ConfigKey(
+    private static <T> ConfigKey<T> key(
+            String name, ConfigType type, T defaultValue, Importance importance, String doc) {
+        return new ConfigKey<>(
                 name, type, defaultValue, importance, doc, Optional.empty(), DynamicMode.READ_ONLY, false, false);
     }
 
-    public static ConfigKey bool(String name, boolean defaultValue, Importance importance, String doc) {
+    public static ConfigKey<Boolean> bool(String name, boolean defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.BOOLEAN, defaultValue, importance, doc);
     }
 
     /** @param defaultValue may be null */
-    public static ConfigKey string(String name, String defaultValue, Importance importance, String doc) {
+    public static ConfigKey<String> string(String name, String defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.STRING, defaultValue, importance, doc);
     }
 
     /** @param defaultValue may be null */
-    public static ConfigKey int32(String name, Integer defaultValue, Importance importance, String doc) {
+    public static ConfigKey<Integer> int32(String name, Integer defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.INT, defaultValue, importance, doc);
     }
 
-    public static ConfigKey int16(String name, int defaultValue, Importance importance, String doc) {
+    public static ConfigKey<Short> int16(String name, int defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.SHORT, (short) defaultValue, importance, doc);
     }
 
     /** @param defaultValue may be null */
-    public static ConfigKey int64(String name, Long defaultValue, Importance importance, String doc) {
+    public static ConfigKey<Long> int64(String name, Long defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.LONG, defaultValue, importance, doc);
     }
 
-    public static ConfigKey float64(String name, double defaultValue, Importance importance, String doc) {
+    public static ConfigKey<Double> float64(String name, double defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.DOUBLE, defaultValue, importance, doc);
     }
 
     /** @param defaultValue may be null */
-    public static ConfigKey list(String name, List<String> defaultValue, Importance importance, String doc) {
+    public static ConfigKey<List<String>> list(
+            String name, List<String> defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.LIST, defaultValue, importance, doc);
     }
 
     /** The name of a class, which is not loaded. The default value may be null. */
-    public static ConfigKey className(String name, String defaultValue, Importance importance, String doc) {
+    public static ConfigKey<String> className(String name, String defaultValue, Importance importance, String doc) {
         return key(name, ConfigType.CLASS, defaultValue, importance, doc);
     }
 
     /** A secret without a default. */
-    public static ConfigKey password(String name, Importance importance, String doc) {
+    public static ConfigKey<Password> password(String name, Importance importance, String doc) {
         return key(name, ConfigType.PASSWORD, null, importance, doc);
     }
 
-    public ConfigKey validatedBy(Validator rule) {
-        return new ConfigKey(
+    public ConfigKey<T> validatedBy(Validator rule) {
+        return new ConfigKey<>(
                 name, type, defaultValue, importance, doc, Optional.of(rule), dynamicMode, internal, required);
     }
 
-    public ConfigKey atLeast(long min) {
+    public ConfigKey<T> atLeast(long min) {
         return validatedBy(Validators.atLeast(min));
     }
 
-    public ConfigKey between(double min, double max) {
+    public ConfigKey<T> between(double min, double max) {
         return validatedBy(Validators.between(min, max));
     }
 
-    public ConfigKey oneOf(String... values) {
+    public ConfigKey<T> oneOf(String... values) {
         return validatedBy(Validators.oneOf(values));
     }
 
     /** Every element of the list is one of these. */
-    public ConfigKey eachOneOf(String... values) {
+    public ConfigKey<T> eachOneOf(String... values) {
         return validatedBy(Validators.eachOneOf(values));
     }
 
-    public ConfigKey perBroker() {
+    public ConfigKey<T> perBroker() {
         return dynamic(DynamicMode.PER_BROKER);
     }
 
-    public ConfigKey clusterWide() {
+    public ConfigKey<T> clusterWide() {
         return dynamic(DynamicMode.CLUSTER_WIDE);
     }
 
-    private ConfigKey dynamic(DynamicMode mode) {
-        return new ConfigKey(name, type, defaultValue, importance, doc, validator, mode, internal, required);
+    private ConfigKey<T> dynamic(DynamicMode mode) {
+        return new ConfigKey<>(name, type, defaultValue, importance, doc, validator, mode, internal, required);
     }
 
-    public ConfigKey hidden() {
-        return new ConfigKey(name, type, defaultValue, importance, doc, validator, dynamicMode, true, required);
+    public ConfigKey<T> hidden() {
+        return new ConfigKey<>(name, type, defaultValue, importance, doc, validator, dynamicMode, true, required);
     }
 
-    public ConfigKey mandatory() {
-        return new ConfigKey(name, type, null, importance, doc, validator, dynamicMode, internal, true);
+    public ConfigKey<T> mandatory() {
+        return new ConfigKey<>(name, type, null, importance, doc, validator, dynamicMode, internal, true);
     }
 
     /** Whether its values must never be shown. */
@@ -141,9 +145,9 @@ public record ConfigKey(
      *
      * @throws ConfigException naming key, value and rule; its explanation names the allowed values
      */
-    public Object parse(String text) {
+    public T parse(String text) {
         try {
-            Object value = type.parse(name, text);
+            T value = cast(type.parse(name, text));
             if (validator.isPresent()) {
                 validator.get().ensureValid(name, value);
             }
@@ -151,6 +155,31 @@ public record ConfigKey(
         } catch (ConfigException e) {
             throw e.withAllowed(explainAllowed());
         }
+    }
+
+    /**
+     * The parsed and validated setting, or the default.
+     *
+     * @throws ConfigException if the value cannot be used, or a required one is missing
+     */
+    public T valueIn(Map<String, String> settings) {
+        String text = settings.get(name);
+        if (text == null && required) {
+            throw new ConfigException("Missing required configuration \"" + name + "\" which has no default value.");
+        }
+        return text == null ? defaultValue : parse(text);
+    }
+
+    /** Gives a value that was parsed for this key its type. */
+    @SuppressWarnings("unchecked")
+    public T cast(Object value) {
+        return (T) value;
+    }
+
+    /** The name, for messages. */
+    @Override
+    public String toString() {
+        return name;
     }
 
     private String explainAllowed() {

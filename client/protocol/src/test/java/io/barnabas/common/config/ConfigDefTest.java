@@ -73,7 +73,7 @@ class ConfigDefTest {
 
     @Test
     void shouldRefuseTwoKeysOfOneName() {
-        ConfigKey key = ConfigKey.bool("enable", true, Importance.LOW, "Enable.");
+        ConfigKey<?> key = ConfigKey.bool("enable", true, Importance.LOW, "Enable.");
 
         assertThrows(IllegalArgumentException.class, () -> ConfigDef.of(List.of(key, key)));
     }

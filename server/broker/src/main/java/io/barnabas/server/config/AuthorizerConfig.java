@@ -36,7 +36,7 @@ public record AuthorizerConfig(Set<String> superUsers, boolean allowEveryoneIfNo
         return new AuthorizerConfig(
                 superUsers(config.originals().getOrDefault(SUPER_USERS, "")),
                 bool(config, ALLOW_EVERYONE),
-                config.getLong(BarnabasConfigs.AUTHORIZER_DENIAL_LOG_INTERVAL_MS));
+                config.get(BarnabasConfigs.AUTHORIZER_DENIAL_LOG_INTERVAL_MS));
     }
 
     /** Semicolons separate them, because names in certificates contain commas. */

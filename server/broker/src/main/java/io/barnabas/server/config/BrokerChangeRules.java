@@ -6,6 +6,12 @@ import io.barnabas.common.config.DynamicMode;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.ServerConfigs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +23,12 @@ import java.util.function.Predicate;
  * Checks dynamic changes of broker configuration (KIP-226). Every refusal is an INVALID_REQUEST, as in Apache Kafka.
  */
 final class BrokerChangeRules {
-    private static final List<String> THREAD_POOLS = List.of(
-            "num.io.threads",
-            "num.network.threads",
-            "num.replica.fetchers",
-            "num.recovery.threads.per.data.dir",
-            "background.threads");
+    private static final List<ConfigKey<Integer>> THREAD_POOLS = List.of(
+            ServerConfigs.NUM_IO_THREADS,
+            NetworkConfigs.NUM_NETWORK_THREADS,
+            ReplicationConfigs.NUM_REPLICA_FETCHERS,
+            LogConfigs.NUM_RECOVERY_THREADS_PER_DATA_DIR,
+            ServerConfigs.BACKGROUND_THREADS);
 
     private static final Set<String> CLASSES = Set.of("principal.builder.class", "ssl.engine.factory.class");
 
@@ -48,9 +54,13 @@ final class BrokerChangeRules {
             TlsChangeRules.throwIfInvalid(before, after);
             throwIfThreadsJump(before, after);
             throwIfNoConnections(after, touched);
-            throwIfLocalExceedsTotal("log.local.retention.ms", "log.retention.ms", after.logRetentionTimeMs(), after);
             throwIfLocalExceedsTotal(
-                    "log.local.retention.bytes", "log.retention.bytes", after.getLong("log.retention.bytes"), after);
+                    LogRetentionConfigs.LOG_LOCAL_RETENTION_MS, "log.retention.ms", after.logRetentionTimeMs(), after);
+            throwIfLocalExceedsTotal(
+                    LogRetentionConfigs.LOG_LOCAL_RETENTION_BYTES,
+                    "log.retention.bytes",
+                    after.get(LogRetentionConfigs.LOG_RETENTION_BYTES),
+                    after);
         } catch (ConfigException e) {
             throw new ApiException(Errors.INVALID_REQUEST, e.getMessage());
         }
@@ -126,9 +136,9 @@ final class BrokerChangeRules {
 
     /** A pool may at most double or halve in one step, so that a typing error does not stop the broker. */
     private static void throwIfThreadsJump(KafkaConfig before, KafkaConfig after) {
-        for (String pool : THREAD_POOLS) {
-            int current = before.getInt(pool);
-            int wanted = after.getInt(pool);
+        for (ConfigKey<Integer> pool : THREAD_POOLS) {
+            int current = before.get(pool);
+            int wanted = after.get(pool);
             String failed = "Dynamic thread count update validation failed for " + pool + "=" + wanted;
             if (wanted != current && wanted <= 0) {
                 throw new ConfigException(failed + ", value should be at least 1");
@@ -141,7 +151,8 @@ final class BrokerChangeRules {
                         failed + ", value should not be greater than double the current value " + current);
             }
         }
-        throwIfCleanersJump(before.getInt("log.cleaner.threads"), after.getInt("log.cleaner.threads"));
+        throwIfCleanersJump(
+                before.get(LogCleanerConfigs.LOG_CLEANER_THREADS), after.get(LogCleanerConfigs.LOG_CLEANER_THREADS));
     }
 
     private static void throwIfCleanersJump(int current, int wanted) {
@@ -159,24 +170,25 @@ final class BrokerChangeRules {
     }
 
     private static void throwIfNoConnections(KafkaConfig after, Collection<String> touched) {
-        if (touched.contains("max.connections") && after.getInt("max.connections") <= 0) {
-            throw new ConfigException("Invalid max.connections " + after.getInt("max.connections"));
+        if (touched.contains("max.connections") && after.get(NetworkConfigs.MAX_CONNECTIONS) <= 0) {
+            throw new ConfigException("Invalid max.connections " + after.get(NetworkConfigs.MAX_CONNECTIONS));
         }
     }
 
     /** The local retention of tiered storage must not exceed the total retention. -1 means no limit, -2 the total retention. */
-    private static void throwIfLocalExceedsTotal(String localKey, String totalKey, long total, KafkaConfig after) {
-        long local = after.getLong(localKey);
+    private static void throwIfLocalExceedsTotal(
+            ConfigKey<Long> localKey, String totalKey, long total, KafkaConfig after) {
+        long local = after.get(localKey);
         if (total == -1 || local == -2) {
             return;
         }
         if (local == -1) {
             throw ConfigException.invalidValue(
-                    localKey, local, "Value must not be -1 as " + totalKey + " value is set as " + total + ".");
+                    localKey.name(), local, "Value must not be -1 as " + totalKey + " value is set as " + total + ".");
         }
         if (local > total) {
             throw ConfigException.invalidValue(
-                    localKey, local, "Value must not be more than " + totalKey + " property value: " + total);
+                    localKey.name(), local, "Value must not be more than " + totalKey + " property value: " + total);
         }
     }
 }

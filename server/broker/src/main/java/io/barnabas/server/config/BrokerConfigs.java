@@ -155,7 +155,7 @@ public final class BrokerConfigs {
     /** All settings of this broker in alphabetical order: what was set, and every key that is not internal. */
     public List<DescribedConfig> describeBroker() {
         Set<String> names = new TreeSet<>(effective.originals().keySet());
-        for (ConfigKey key : BrokerConfigDef.DEF.keys().values()) {
+        for (ConfigKey<?> key : BrokerConfigDef.DEF.keys().values()) {
             if (!key.internal()) {
                 names.add(key.name());
             }
@@ -185,14 +185,14 @@ public final class BrokerConfigs {
      */
     public List<DescribedConfig> describeTopic(Map<String, String> overrides) {
         Map<String, String> defaults = effective.topicConfigDefaults();
-        Stream<ConfigKey> extras =
+        Stream<ConfigKey<?>> extras =
                 SchemaConfigs.TOPIC.keys().values().stream().filter(key -> overrides.containsKey(key.name()));
         return Stream.concat(TopicConfigDef.DEF.keys().values().stream(), extras)
                 .map(key -> describeTopicKey(key, overrides.get(key.name()), defaults.get(key.name())))
                 .toList();
     }
 
-    private DescribedConfig describeTopicKey(ConfigKey key, String override, String brokerValue) {
+    private DescribedConfig describeTopicKey(ConfigKey<?> key, String override, String brokerValue) {
         List<Synonym> synonyms = new ArrayList<>();
         String value = brokerValue;
         if (override != null) {
@@ -212,14 +212,14 @@ public final class BrokerConfigs {
     }
 
     private String effectiveText(String name) {
-        Optional<ConfigKey> key = BrokerConfigDef.DEF.key(name);
+        Optional<ConfigKey<?>> key = BrokerConfigDef.DEF.key(name);
         return key.isPresent()
                 ? key.get().type().format(effective.value(name))
                 : effective.originals().get(name);
     }
 
     private static DescribedConfig describe(String name, String value, List<Synonym> synonyms) {
-        Optional<ConfigKey> key = ConfigSynonyms.definition(name);
+        Optional<ConfigKey<?>> key = ConfigSynonyms.definition(name);
         boolean sensitive = ConfigSynonyms.sensitive(name) || UrlSecrets.areIn(name, value);
         return new DescribedConfig(
                 name,

@@ -1,7 +1,18 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.KRaftConfigs;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.config.keys.OffsetsConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.SaslConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.config.keys.ZkConfigs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,17 +33,17 @@ final class BrokerRules {
     private BrokerRules() {}
 
     static List<Path> logDirs(KafkaConfig config) {
-        String dirs = config.getString("log.dirs");
+        String dirs = config.get(LogConfigs.LOG_DIRS);
         List<Path> paths = new ArrayList<>();
-        for (String dir : KafkaConfigViews.csv(dirs != null ? dirs : config.getString("log.dir"))) {
+        for (String dir : KafkaConfigViews.csv(dirs != null ? dirs : config.get(LogConfigs.LOG_DIR))) {
             paths.add(Path.of(dir));
         }
         return paths;
     }
 
     static Map<String, Integer> maxConnectionsPerIpOverrides(KafkaConfig config) {
-        String key = "max.connections.per.ip.overrides";
-        String text = config.getString(key);
+        String key = NetworkConfigs.MAX_CONNECTIONS_PER_IP_OVERRIDES.name();
+        String text = config.get(NetworkConfigs.MAX_CONNECTIONS_PER_IP_OVERRIDES);
         Map<String, Integer> overrides = new HashMap<>();
         for (String entry : KafkaConfigViews.csv(text)) {
             int colon = entry.lastIndexOf(':');
@@ -71,14 +82,14 @@ final class BrokerRules {
     }
 
     static void throwIfNotZooKeeperBroker(KafkaConfig config) {
-        if (!config.getList("process.roles").isEmpty()) {
+        if (!config.get(KRaftConfigs.PROCESS_ROLES).isEmpty()) {
             throw ConfigException.invalidValue(
                     "process.roles",
-                    String.join(",", config.getList("process.roles")),
+                    String.join(",", config.get(KRaftConfigs.PROCESS_ROLES)),
                     "it asks for KRaft mode, but this broker is coordinated by ZooKeeper: remove process.roles and set"
                             + " zookeeper.connect");
         }
-        String connect = config.getString("zookeeper.connect");
+        String connect = config.get(ZkConfigs.ZOOKEEPER_CONNECT);
         if (connect == null) {
             throw new ConfigException(
                     "Missing required configuration `zookeeper.connect` which has no default value: set it to host:port"
@@ -126,7 +137,7 @@ final class BrokerRules {
         throwIfReplicationInvalid(config);
         throwIfConnectionsInvalid(config);
         throwIfControllersMissingOrStray(config);
-        if (!config.getString(BarnabasConfigs.HTTP_LISTENER).isEmpty()) {
+        if (!config.get(BarnabasConfigs.HTTP_LISTENER).isEmpty()) {
             HttpListenerConfig.of(config);
             HttpListenerConfig.hostNames(config);
             HttpListenerConfig.pathPrefix(config);
@@ -136,7 +147,7 @@ final class BrokerRules {
 
     private static void throwIfIdInvalid(KafkaConfig config) {
         int id = config.brokerId();
-        int nodeId = config.getInt("node.id");
+        int nodeId = config.get(KRaftConfigs.NODE_ID);
         if (nodeId != id) {
             throw invalid("node.id", nodeId, "it is another name of broker.id and must be the same, " + id);
         }
@@ -153,27 +164,35 @@ final class BrokerRules {
 
     private static void throwIfLogInvalid(KafkaConfig config) {
         if (config.logRollTimeMs() < 1) {
-            throw invalidDuration(config, "it must be 1 or more", "log.roll.ms", "log.roll.hours");
+            throw invalidDuration(
+                    config,
+                    "it must be 1 or more",
+                    LogRetentionConfigs.LOG_ROLL_MS,
+                    LogRetentionConfigs.LOG_ROLL_HOURS);
         }
         if (config.logRollJitterMs() < 0) {
-            throw invalidDuration(config, "it must be 0 or more", "log.roll.jitter.ms", "log.roll.jitter.hours");
+            throw invalidDuration(
+                    config,
+                    "it must be 0 or more",
+                    LogRetentionConfigs.LOG_ROLL_JITTER_MS,
+                    LogRetentionConfigs.LOG_ROLL_JITTER_HOURS);
         }
         if (config.logRetentionTimeMs() == 0) {
             throw invalidDuration(
                     config,
                     "it must be 1 or more, or -1 for no limit",
-                    "log.retention.ms",
-                    "log.retention.minutes",
-                    "log.retention.hours");
+                    LogRetentionConfigs.LOG_RETENTION_MS,
+                    LogRetentionConfigs.LOG_RETENTION_MINUTES,
+                    LogRetentionConfigs.LOG_RETENTION_HOURS);
         }
         if (config.logDirs().isEmpty()) {
             throw new ConfigException("No log directory is configured: set log.dirs (or log.dir) to at least one.");
         }
-        int threads = config.getInt("log.cleaner.threads");
+        int threads = config.get(LogCleanerConfigs.LOG_CLEANER_THREADS);
         if (threads < 1) {
             throw invalid("log.cleaner.threads", threads, "Value must be at least 1");
         }
-        long buffer = config.getLong("log.cleaner.dedupe.buffer.size");
+        long buffer = config.get(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
         if (buffer / threads <= CLEANER_BUFFER_MIN) {
             throw invalid(
                     "log.cleaner.dedupe.buffer.size",
@@ -184,17 +203,17 @@ final class BrokerRules {
     }
 
     /** Reports the key that the operator has set. The code may read a synonym with a finer unit. */
-    private static ConfigException invalidDuration(KafkaConfig config, String reason, String... keys) {
-        String given = keys[keys.length - 1];
+    private static ConfigException invalidDuration(KafkaConfig config, String reason, ConfigKey<?>... keys) {
+        ConfigKey<?> given = keys[keys.length - 1];
         for (int i = keys.length - 1; i >= 0; i--) {
             given = config.isSet(keys[i]) ? keys[i] : given;
         }
-        return invalid(given, config.value(given), reason);
+        return invalid(given.name(), config.get(given), reason);
     }
 
     private static void throwIfReplicationInvalid(KafkaConfig config) {
-        int wait = config.getInt("replica.fetch.wait.max.ms");
-        int socketTimeout = config.getInt("replica.socket.timeout.ms");
+        int wait = config.get(ReplicationConfigs.REPLICA_FETCH_WAIT_MAX_MS);
+        int socketTimeout = config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS);
         if (wait > socketTimeout) {
             throw invalid(
                     "replica.fetch.wait.max.ms",
@@ -202,7 +221,7 @@ final class BrokerRules {
                     "a fetch that waits longer than replica.socket.timeout.ms, " + socketTimeout
                             + ", would always fail");
         }
-        long lag = config.getLong("replica.lag.time.max.ms");
+        long lag = config.get(ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS);
         if (wait > lag) {
             throw invalid(
                     "replica.fetch.wait.max.ms",
@@ -210,15 +229,15 @@ final class BrokerRules {
                     "a follower that waits longer than replica.lag.time.max.ms, " + lag
                             + ", would leave the ISR again and again");
         }
-        short acks = config.getShort("offsets.commit.required.acks");
-        short replicas = config.getShort("offsets.topic.replication.factor");
+        short acks = config.get(OffsetsConfigs.OFFSETS_COMMIT_REQUIRED_ACKS);
+        short replicas = config.get(OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR);
         if (acks < -1 || acks > replicas) {
             throw invalid(
                     "offsets.commit.required.acks",
                     acks,
                     "it must be from -1 (all) to offsets.topic.replication.factor, " + replicas);
         }
-        int codec = config.getInt("offsets.topic.compression.codec");
+        int codec = config.get(OffsetsConfigs.OFFSETS_TOPIC_COMPRESSION_CODEC);
         if (codec < 0 || codec > ZSTD) {
             throw invalid(
                     "offsets.topic.compression.codec",
@@ -228,8 +247,8 @@ final class BrokerRules {
     }
 
     private static void throwIfConnectionsInvalid(KafkaConfig config) {
-        long queued = config.getLong("queued.max.request.bytes");
-        int largest = config.getInt("socket.request.max.bytes");
+        long queued = config.get(NetworkConfigs.QUEUED_MAX_REQUEST_BYTES);
+        int largest = config.get(NetworkConfigs.SOCKET_REQUEST_MAX_BYTES);
         if (queued > 0 && queued < largest) {
             throw invalid(
                     "queued.max.request.bytes",
@@ -238,14 +257,14 @@ final class BrokerRules {
                             + ", or be -1 for no limit");
         }
         Map<String, Integer> overrides = maxConnectionsPerIpOverrides(config);
-        if (config.getInt("max.connections.per.ip") == 0 && overrides.isEmpty()) {
+        if (config.get(NetworkConfigs.MAX_CONNECTIONS_PER_IP) == 0 && overrides.isEmpty()) {
             throw invalid(
                     "max.connections.per.ip",
                     0,
                     "0 lets only the addresses of max.connections.per.ip.overrides in, and there are none");
         }
-        long idle = config.getLong("connections.max.idle.ms");
-        int delay = config.getInt("connection.failed.authentication.delay.ms");
+        long idle = config.get(NetworkConfigs.CONNECTIONS_MAX_IDLE_MS);
+        int delay = config.get(SecurityConfigs.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS);
         if (idle >= 0 && delay >= idle) {
             throw invalid(
                     "connection.failed.authentication.delay.ms",
@@ -257,9 +276,9 @@ final class BrokerRules {
     }
 
     private static void throwIfMechanismMissing(KafkaConfig config) {
-        String mechanism = config.getString("sasl.mechanism.inter.broker.protocol");
+        String mechanism = config.get(SaslConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL);
         String listener = config.listeners().interBrokerListenerName();
-        List<?> enabled = (List<?>) new ListenerSettings(config, listener).value("sasl.enabled.mechanisms");
+        List<String> enabled = new ListenerSettings(config, listener).get(SaslConfigs.SASL_ENABLED_MECHANISMS);
         if (config.listeners().interBrokerSecurityProtocol().usesSasl() && !enabled.contains(mechanism)) {
             throw invalid(
                     "sasl.mechanism.inter.broker.protocol",
@@ -271,10 +290,10 @@ final class BrokerRules {
 
     /** A broker on ZooKeeper has no KRaft controllers, except during a migration to KRaft. */
     private static void throwIfControllersMissingOrStray(KafkaConfig config) {
-        String migration = "zookeeper.metadata.migration.enable";
-        String names = config.getString("controller.listener.names");
+        String migration = ZkConfigs.ZOOKEEPER_METADATA_MIGRATION_ENABLE.name();
+        String names = config.get(KRaftConfigs.CONTROLLER_LISTENER_NAMES);
         boolean named = !KafkaConfigViews.csv(names).isEmpty();
-        if (!config.getBoolean(migration)) {
+        if (!config.get(ZkConfigs.ZOOKEEPER_METADATA_MIGRATION_ENABLE)) {
             if (named) {
                 throw invalid(
                         "controller.listener.names",
@@ -286,8 +305,8 @@ final class BrokerRules {
         if (config.brokerId() < 0) {
             throw invalid("broker.id", config.brokerId(), "a migration to KRaft needs a fixed id of 0 or more");
         }
-        if (config.getList("controller.quorum.voters").isEmpty()
-                && config.getList("controller.quorum.bootstrap.servers").isEmpty()) {
+        if (config.get(KRaftConfigs.CONTROLLER_QUORUM_VOTERS).isEmpty()
+                && config.get(KRaftConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS).isEmpty()) {
             throw invalid(
                     migration, true, "this release cannot migrate to KRaft, and no controller.quorum.voters are set");
         }

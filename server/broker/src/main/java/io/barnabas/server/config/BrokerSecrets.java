@@ -3,9 +3,11 @@ package io.barnabas.server.config;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.DynamicMode;
+import io.barnabas.common.config.Password;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import java.util.HashMap;
 import java.util.List;
@@ -34,12 +36,12 @@ public final class BrokerSecrets {
 
     /** @param fileConfig has the settings {@code password.encoder.*} */
     public BrokerSecrets(KafkaConfig fileConfig) {
-        this.encoder = encoder(fileConfig, "password.encoder.secret");
-        this.oldEncoder = encoder(fileConfig, "password.encoder.old.secret");
+        this.encoder = encoder(fileConfig, SecurityConfigs.PASSWORD_ENCODER_SECRET);
+        this.oldEncoder = encoder(fileConfig, SecurityConfigs.PASSWORD_ENCODER_OLD_SECRET);
     }
 
-    private static Optional<PasswordEncoder> encoder(KafkaConfig config, String key) {
-        return config.getPassword(key).map(secret -> new PasswordEncoder(secret, config::value));
+    private static Optional<PasswordEncoder> encoder(KafkaConfig config, ConfigKey<Password> key) {
+        return Optional.ofNullable(config.get(key)).map(secret -> new PasswordEncoder(secret, config.originals()));
     }
 
     /** Whether values of this key are encrypted before they are stored. The rule is the one of Apache's brokers. */

@@ -4,7 +4,12 @@ import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.RemoteLogConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.config.keys.ZkConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +104,8 @@ final class ConfigAdvice {
     private static void unknown(KafkaConfig config, String name, List<String> warnings) {
         if (FOREIGN.contains(name)
                 || startsWithAny(name, FOREIGN_PREFIXES)
-                || name.startsWith(config.getString("remote.log.storage.manager.impl.prefix"))
-                || name.startsWith(config.getString("remote.log.metadata.manager.impl.prefix"))) {
+                || name.startsWith(config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX))
+                || name.startsWith(config.get(RemoteLogConfigs.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX))) {
             return;
         }
         String successor = REMOVED.get(name);
@@ -125,7 +130,7 @@ final class ConfigAdvice {
 
     private static boolean isWithoutEffect(KafkaConfig config, String name) {
         if (name.equals("replica.selector.class")) {
-            return !REPLICA_SELECTORS.contains(config.getString(name));
+            return !REPLICA_SELECTORS.contains(config.get(ReplicationConfigs.REPLICA_SELECTOR_CLASS));
         }
         boolean listed = WITHOUT_EFFECT.contains(name) || startsWithAny(name, WITHOUT_EFFECT_PREFIXES);
         Object builtIn = BrokerConfigDef.DEF.key(name).orElseThrow().defaultValue();
@@ -134,7 +139,7 @@ final class ConfigAdvice {
     }
 
     private static void messageFormat(KafkaConfig config, List<String> warnings) {
-        String configured = config.getString("log.message.format.version");
+        String configured = config.get(LogConfigs.LOG_MESSAGE_FORMAT_VERSION);
         MetadataVersion format = MetadataVersion.parse(configured).orElseThrow();
         boolean old = format.isLessThan(MetadataVersion.IBP_3_0_IV0);
         if (old && config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV0)) {
@@ -152,18 +157,18 @@ final class ConfigAdvice {
      */
     static List<String> refusals(KafkaConfig config) {
         List<String> refusals = new ArrayList<>();
-        if (config.getBoolean("remote.log.storage.system.enable")) {
+        if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             refusals.add(
                     "remote.log.storage.system.enable=true asks for tiered storage, which this release does not have."
                             + " As a leader, this broker would make the cluster delete its remote segments. Keep Apache Kafka on"
                             + " all brokers while a topic has remote.storage.enable=true.");
         }
-        if (config.getBoolean("zookeeper.metadata.migration.enable")) {
+        if (config.get(ZkConfigs.ZOOKEEPER_METADATA_MIGRATION_ENABLE)) {
             refusals.add("zookeeper.metadata.migration.enable=true asks for a migration to KRaft, in which this release"
                     + " cannot take part. The KRaft controller would wait for this broker for ever. Run Apache Kafka on"
                     + " all brokers to migrate.");
         }
-        String authorizer = config.getString("authorizer.class.name");
+        String authorizer = config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME);
         if (!authorizer.isEmpty()) {
             authorizer(config, authorizer, refusals);
         }

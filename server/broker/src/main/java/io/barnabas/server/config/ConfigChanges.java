@@ -133,7 +133,7 @@ public final class ConfigChanges {
 
     /** The list before the change; a list that is not overridden starts from the built-in default. */
     private static List<String> elements(ConfigDef def, Map<String, String> changed, ConfigOp op, String verb) {
-        ConfigKey key = def.key(op.name())
+        ConfigKey<?> key = def.key(op.name())
                 .orElseThrow(() -> new ApiException(
                         Errors.INVALID_CONFIG,
                         "Config value " + verb + " is not allowed for unknown config key: " + op.name()));

@@ -57,7 +57,7 @@ final class ConfigSynonyms {
     }
 
     /** The definition that applies to a key, also to a listener's, or to one that Apache Kafka does not have. */
-    static Optional<ConfigKey> definition(String name) {
+    static Optional<ConfigKey<?>> definition(String name) {
         return BrokerConfigDef.DEF
                 .key(baseName(name))
                 .or(() -> BrokerQuotaConfigs.DEF.key(name))

@@ -1,44 +1,46 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.ConfigKey;
+import io.barnabas.server.config.keys.GroupConfigs;
+import io.barnabas.server.config.keys.ShareGroupConfigs;
+import java.util.List;
 
 /** Checks the minimum, default and maximum of each duration of the group coordinator. */
 final class GroupRules {
     /** In each row, no key may be greater than the next. */
-    private static final String[][] ASCENDING = {
-        {
-            "group.consumer.min.heartbeat.interval.ms",
-            "group.consumer.heartbeat.interval.ms",
-            "group.consumer.max.heartbeat.interval.ms"
-        },
-        {
-            "group.consumer.min.session.timeout.ms",
-            "group.consumer.session.timeout.ms",
-            "group.consumer.max.session.timeout.ms"
-        },
-        {
-            "group.share.min.heartbeat.interval.ms",
-            "group.share.heartbeat.interval.ms",
-            "group.share.max.heartbeat.interval.ms"
-        },
-        {"group.share.min.session.timeout.ms", "group.share.session.timeout.ms", "group.share.max.session.timeout.ms"},
-        {
-            "group.share.min.record.lock.duration.ms",
-            "group.share.record.lock.duration.ms",
-            "group.share.max.record.lock.duration.ms"
-        },
-    };
+    private static final List<List<ConfigKey<Integer>>> ASCENDING = List.of(
+            List.of(
+                    GroupConfigs.GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
+                    GroupConfigs.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
+                    GroupConfigs.GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS),
+            List.of(
+                    GroupConfigs.GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS,
+                    GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS,
+                    GroupConfigs.GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS),
+            List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_HEARTBEAT_INTERVAL_MS,
+                    ShareGroupConfigs.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS),
+            List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_SESSION_TIMEOUT_MS,
+                    ShareGroupConfigs.GROUP_SHARE_SESSION_TIMEOUT_MS,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_SESSION_TIMEOUT_MS),
+            List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS,
+                    ShareGroupConfigs.GROUP_SHARE_RECORD_LOCK_DURATION_MS,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS));
 
     private GroupRules() {}
 
     static void throwIfInvalid(KafkaConfig config) {
-        for (String[] keys : ASCENDING) {
-            for (int i = 1; i < keys.length; i++) {
-                int smaller = config.getInt(keys[i - 1]);
-                int larger = config.getInt(keys[i]);
+        for (List<ConfigKey<Integer>> keys : ASCENDING) {
+            for (int i = 1; i < keys.size(); i++) {
+                int smaller = config.get(keys.get(i - 1));
+                int larger = config.get(keys.get(i));
                 if (larger < smaller) {
                     throw ConfigException.invalidValue(
-                            keys[i], larger, "it must not be less than " + keys[i - 1] + ", " + smaller);
+                            keys.get(i).name(), larger, "it must not be less than " + keys.get(i - 1) + ", " + smaller);
                 }
             }
         }

@@ -25,7 +25,7 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
      * @throws ConfigException if it has another form or names a listener that does not exist
      */
     public static HttpListenerConfig of(KafkaConfig config) {
-        String text = config.getString(BarnabasConfigs.HTTP_LISTENER);
+        String text = config.get(BarnabasConfigs.HTTP_LISTENER);
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches() || Integer.parseInt(matcher.group(4)) > MAX_PORT) {
             throw invalid(text, "the form is host:port, for example 127.0.0.1:8090");
@@ -47,11 +47,11 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
      * @throws ConfigException if one of them is not a plain host name
      */
     public static List<String> hostNames(KafkaConfig config) {
-        List<String> names = config.getList(BarnabasConfigs.HTTP_HOST_NAMES);
+        List<String> names = config.get(BarnabasConfigs.HTTP_HOST_NAMES);
         for (String name : names) {
             if (!name.matches("[\\w.-]*\\w")) {
                 throw ConfigException.invalidValue(
-                        BarnabasConfigs.HTTP_HOST_NAMES,
+                        BarnabasConfigs.HTTP_HOST_NAMES.name(),
                         name,
                         "a name has no scheme, port or wildcard, for example kafka.example.com");
             }
@@ -66,10 +66,10 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
      * @throws ConfigException if it is not such a path
      */
     public static String pathPrefix(KafkaConfig config) {
-        String text = config.getString(BarnabasConfigs.HTTP_PATH_PREFIX);
+        String text = config.get(BarnabasConfigs.HTTP_PATH_PREFIX);
         if (!text.matches("(/\\w[\\w.-]*)*/?")) {
             throw ConfigException.invalidValue(
-                    BarnabasConfigs.HTTP_PATH_PREFIX,
+                    BarnabasConfigs.HTTP_PATH_PREFIX.name(),
                     text,
                     "the form is /kafka or /tools/kafka-1, with letters, digits, '.', '_' and '-'");
         }
@@ -77,6 +77,6 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
     }
 
     private static ConfigException invalid(String text, String reason) {
-        return ConfigException.invalidValue(BarnabasConfigs.HTTP_LISTENER, text, reason);
+        return ConfigException.invalidValue(BarnabasConfigs.HTTP_LISTENER.name(), text, reason);
     }
 }

@@ -4,12 +4,15 @@ import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigProviders;
-import io.barnabas.common.config.Password;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.ServerConfigs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A broker's settings. They are read, validated individually and together, and immutable. Each of the 329 keys and of
- * our own can be read by name. Parts of the broker use records with just the settings they need.
+ * our own can be read. Parts of the broker use records with just the settings they need.
  */
 public final class KafkaConfig {
     private final Map<String, String> originals;
@@ -65,7 +68,7 @@ public final class KafkaConfig {
         return new KafkaConfig(changed);
     }
 
-    // Any key by its name.
+    // Any key.
 
     /** What was configured, unread, unknown keys included. May hold secrets: do not print. */
     public Map<String, String> originals() {
@@ -73,46 +76,16 @@ public final class KafkaConfig {
     }
 
     /** Whether the key was given rather than left at its default. */
-    public boolean isSet(String key) {
-        return originals.containsKey(key);
+    public boolean isSet(ConfigKey<?> key) {
+        return originals.containsKey(key.name());
     }
 
-    /** @return the value, null when it has none; for STRING and CLASS keys */
-    public String getString(String key) {
-        return (String) value(key);
+    /** The value of a key; null only if it has no default and is not set. */
+    public <T> T get(ConfigKey<T> key) {
+        return key.cast(value(key.name()));
     }
 
-    public int getInt(String key) {
-        return (Integer) value(key);
-    }
-
-    public short getShort(String key) {
-        return (Short) value(key);
-    }
-
-    public long getLong(String key) {
-        return (Long) value(key);
-    }
-
-    public double getDouble(String key) {
-        return (Double) value(key);
-    }
-
-    public boolean getBoolean(String key) {
-        return (Boolean) value(key);
-    }
-
-    /** @return the elements; null when the key has none (not the same as an empty list) */
-    @SuppressWarnings("unchecked")
-    public List<String> getList(String key) {
-        return (List<String>) value(key);
-    }
-
-    public Optional<Password> getPassword(String key) {
-        return Optional.ofNullable((Password) value(key));
-    }
-
-    /** The value of a key of any type, null when it has none. */
+    /** The value of a key whose name is known only at run time, null when it has none. */
     public Object value(String key) {
         Object value = values.get(key);
         if (value == null && !values.containsKey(key)) {
@@ -125,52 +98,53 @@ public final class KafkaConfig {
 
     /** broker.id; -1 to generate one. */
     public int brokerId() {
-        return getInt("broker.id");
+        return get(ServerConfigs.BROKER_ID);
     }
 
     /** Whether a broker without an id gets one from ZooKeeper, above {@link #reservedBrokerMaxId()}. */
     public boolean brokerIdGenerationEnable() {
-        return getBoolean("broker.id.generation.enable");
+        return get(ServerConfigs.BROKER_ID_GENERATION_ENABLE);
     }
 
     public int reservedBrokerMaxId() {
-        return getInt("reserved.broker.max.id");
+        return get(ServerConfigs.RESERVED_BROKER_MAX_ID);
     }
 
     public Optional<String> rack() {
-        return Optional.ofNullable(getString("broker.rack"));
+        return Optional.ofNullable(get(ServerConfigs.BROKER_RACK));
     }
 
     public MetadataVersion interBrokerProtocolVersion() {
-        return MetadataVersion.parse(getString("inter.broker.protocol.version")).orElseThrow();
+        return MetadataVersion.parse(get(ReplicationConfigs.INTER_BROKER_PROTOCOL_VERSION))
+                .orElseThrow();
     }
 
     /** Time-out of requests this broker sends, milliseconds. */
     public int requestTimeoutMs() {
-        return getInt("request.timeout.ms");
+        return get(ServerConfigs.REQUEST_TIMEOUT_MS);
     }
 
     /** Threads for housekeeping. */
     public int backgroundThreads() {
-        return getInt("background.threads");
+        return get(ServerConfigs.BACKGROUND_THREADS);
     }
 
     /** Threads for work that may not run on network threads. */
     public int numIoThreads() {
-        return getInt("num.io.threads");
+        return get(ServerConfigs.NUM_IO_THREADS);
     }
 
     /** min.insync.replicas for topics without their own. */
     public int minInsyncReplicas() {
-        return getInt("min.insync.replicas");
+        return get(ReplicationConfigs.MIN_INSYNC_REPLICAS);
     }
 
     public boolean uncleanLeaderElectionEnable() {
-        return getBoolean("unclean.leader.election.enable");
+        return get(ReplicationConfigs.UNCLEAN_LEADER_ELECTION_ENABLE);
     }
 
     public boolean autoLeaderRebalanceEnable() {
-        return getBoolean("auto.leader.rebalance.enable");
+        return get(ReplicationConfigs.AUTO_LEADER_REBALANCE_ENABLE);
     }
 
     public ListenerConfig listeners() {
@@ -184,10 +158,10 @@ public final class KafkaConfig {
 
     public TopicDefaults topicDefaults() {
         return new TopicDefaults(
-                getInt("num.partitions"),
-                (short) getInt("default.replication.factor"),
-                getBoolean("auto.create.topics.enable"),
-                getBoolean("delete.topic.enable"));
+                get(LogConfigs.NUM_PARTITIONS),
+                get(ReplicationConfigs.DEFAULT_REPLICATION_FACTOR).shortValue(),
+                get(LogConfigs.AUTO_CREATE_TOPICS_ENABLE),
+                get(LogConfigs.DELETE_TOPIC_ENABLE));
     }
 
     public ZooKeeperConfig zooKeeper() {
@@ -228,35 +202,35 @@ public final class KafkaConfig {
 
     /** Retention time, milliseconds; -1 for no limit. */
     public long logRetentionTimeMs() {
-        Long ms = (Long) value("log.retention.ms");
-        Integer minutes = (Integer) value("log.retention.minutes");
+        Long ms = get(LogRetentionConfigs.LOG_RETENTION_MS);
+        Integer minutes = get(LogRetentionConfigs.LOG_RETENTION_MINUTES);
         long effective;
         if (ms != null) {
             effective = ms;
         } else if (minutes != null) {
             effective = TimeUnit.MINUTES.toMillis(minutes);
         } else {
-            effective = TimeUnit.HOURS.toMillis(getInt("log.retention.hours"));
+            effective = TimeUnit.HOURS.toMillis(get(LogRetentionConfigs.LOG_RETENTION_HOURS));
         }
         return effective < 0 ? -1 : effective;
     }
 
     /** Age in milliseconds at which a segment is closed. */
     public long logRollTimeMs() {
-        Long ms = (Long) value("log.roll.ms");
-        return ms != null ? ms : TimeUnit.HOURS.toMillis(getInt("log.roll.hours"));
+        Long ms = get(LogRetentionConfigs.LOG_ROLL_MS);
+        return ms != null ? ms : TimeUnit.HOURS.toMillis(get(LogRetentionConfigs.LOG_ROLL_HOURS));
     }
 
     /** Largest random amount subtracted from {@link #logRollTimeMs()}, milliseconds. */
     public long logRollJitterMs() {
-        Long ms = (Long) value("log.roll.jitter.ms");
-        return ms != null ? ms : TimeUnit.HOURS.toMillis(getInt("log.roll.jitter.hours"));
+        Long ms = get(LogRetentionConfigs.LOG_ROLL_JITTER_MS);
+        return ms != null ? ms : TimeUnit.HOURS.toMillis(get(LogRetentionConfigs.LOG_ROLL_JITTER_HOURS));
     }
 
     /** Longest time a record stays unflushed, milliseconds; Long.MAX_VALUE leaves it to the system. */
     public long logFlushIntervalMs() {
-        Long ms = (Long) value("log.flush.interval.ms");
-        return ms != null ? ms : getLong("log.flush.scheduler.interval.ms");
+        Long ms = get(LogRetentionConfigs.LOG_FLUSH_INTERVAL_MS);
+        return ms != null ? ms : get(LogRetentionConfigs.LOG_FLUSH_SCHEDULER_INTERVAL_MS);
     }
 
     // For the operator who starts the broker.
@@ -268,7 +242,7 @@ public final class KafkaConfig {
     public List<String> describeNonDefaults() {
         List<String> lines = new ArrayList<>();
         for (String name : originals.keySet()) {
-            Optional<ConfigKey> key = name.equals("node.id")
+            Optional<ConfigKey<?>> key = name.equals("node.id")
                     ? Optional.empty()
                     : BrokerConfigDef.DEF.key(name).or(() -> BarnabasConfigs.DEF.key(name));
             if (key.isPresent() && !Objects.equals(value(name), key.get().defaultValue())) {

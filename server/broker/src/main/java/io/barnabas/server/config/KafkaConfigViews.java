@@ -3,6 +3,9 @@ package io.barnabas.server.config;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.config.keys.ZkConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +16,8 @@ final class KafkaConfigViews {
     private KafkaConfigViews() {}
 
     static ZooKeeperConfig zooKeeper(KafkaConfig config) {
-        int sessionTimeoutMs = config.getInt("zookeeper.session.timeout.ms");
-        Integer connectionTimeoutMs = (Integer) config.value("zookeeper.connection.timeout.ms");
+        int sessionTimeoutMs = config.get(ZkConfigs.ZOOKEEPER_SESSION_TIMEOUT_MS);
+        Integer connectionTimeoutMs = config.get(ZkConfigs.ZOOKEEPER_CONNECTION_TIMEOUT_MS);
         Map<String, String> security = new HashMap<>();
         config.originals().forEach((key, value) -> {
             if (key.startsWith("zookeeper.ssl.") || key.equals("zookeeper.clientCnxnSocket")) {
@@ -22,42 +25,42 @@ final class KafkaConfigViews {
             }
         });
         return new ZooKeeperConfig(
-                config.getString("zookeeper.connect"),
+                config.get(ZkConfigs.ZOOKEEPER_CONNECT),
                 sessionTimeoutMs,
                 connectionTimeoutMs == null ? sessionTimeoutMs : connectionTimeoutMs,
-                config.getBoolean("zookeeper.set.acl"),
+                config.get(ZkConfigs.ZOOKEEPER_SET_ACL),
                 security);
     }
 
     static ReplicationConfig replication(KafkaConfig config) {
         return new ReplicationConfig(
-                config.getLong("replica.lag.time.max.ms"),
-                config.getLong("replica.high.watermark.checkpoint.interval.ms"),
-                config.getInt("num.replica.fetchers"),
-                config.getInt("replica.fetch.max.bytes"),
-                config.getInt("replica.fetch.min.bytes"),
-                config.getInt("replica.fetch.response.max.bytes"),
-                config.getInt("replica.fetch.wait.max.ms"),
-                config.getInt("replica.fetch.backoff.ms"),
-                config.getInt("replica.socket.timeout.ms"),
-                config.getInt("replica.socket.receive.buffer.bytes"));
+                config.get(ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS),
+                config.get(ReplicationConfigs.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS),
+                config.get(ReplicationConfigs.NUM_REPLICA_FETCHERS),
+                config.get(ReplicationConfigs.REPLICA_FETCH_MAX_BYTES),
+                config.get(ReplicationConfigs.REPLICA_FETCH_MIN_BYTES),
+                config.get(ReplicationConfigs.REPLICA_FETCH_RESPONSE_MAX_BYTES),
+                config.get(ReplicationConfigs.REPLICA_FETCH_WAIT_MAX_MS),
+                config.get(ReplicationConfigs.REPLICA_FETCH_BACKOFF_MS),
+                config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS),
+                config.get(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES));
     }
 
     static FailureDetectionConfig failureDetection(KafkaConfig config) {
         return new FailureDetectionConfig(
-                config.getBoolean(BarnabasConfigs.FAILURE_DETECTION_ENABLE),
-                config.getInt(BarnabasConfigs.FAILURE_DETECTION_PROBES),
-                config.getInt(BarnabasConfigs.FAILURE_DETECTION_PROBE_INTERVAL_MS),
+                config.get(BarnabasConfigs.FAILURE_DETECTION_ENABLE),
+                config.get(BarnabasConfigs.FAILURE_DETECTION_PROBES),
+                config.get(BarnabasConfigs.FAILURE_DETECTION_PROBE_INTERVAL_MS),
                 config.listeners().interBrokerListenerName());
     }
 
     static FetchConfig fetch(KafkaConfig config) {
         return new FetchConfig(
-                config.getInt("fetch.max.bytes"),
-                config.getInt("max.incremental.fetch.session.cache.slots"),
-                config.getInt("fetch.purgatory.purge.interval.requests"),
-                config.getInt("producer.purgatory.purge.interval.requests"),
-                config.getInt("delete.records.purgatory.purge.interval.requests"));
+                config.get(ServerConfigs.FETCH_MAX_BYTES),
+                config.get(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
+                config.get(ReplicationConfigs.FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS),
+                config.get(ReplicationConfigs.PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS),
+                config.get(ReplicationConfigs.DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS));
     }
 
     /** Elements of a comma-separated value, blanks and empty elements dropped. */

@@ -1,9 +1,12 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.config.keys.SaslConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.config.keys.SslConfigs;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,9 +19,6 @@ final class ListenerChangeRules {
     /** Besides {@code ssl.*}, the settings that an existing listener follows. */
     private static final Set<String> FOLLOWED =
             Set.of("max.connections", "max.connection.creation.rate", "num.network.threads");
-
-    private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
-    private static final String MAX_REAUTH = "connections.max.reauth.ms";
 
     private ListenerChangeRules() {}
 
@@ -90,12 +90,13 @@ final class ListenerChangeRules {
         ListenerSettings settings = new ListenerSettings(config, listener.name());
         Map<String, Object> values = new HashMap<>();
         if (listener.securityProtocol() == SecurityProtocol.SSL) {
-            values.put(MAPPING_RULES, settings.value(MAPPING_RULES));
+            ConfigKey<String> rules = SslConfigs.SSL_PRINCIPAL_MAPPING_RULES;
+            values.put(rules.name(), settings.get(rules));
         } else if (listener.securityProtocol().usesSasl()) {
-            for (Object each : (List<?>) settings.value("sasl.enabled.mechanisms")) {
-                String mechanism = each.toString();
+            for (String mechanism : settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS)) {
                 settings.sasl(mechanism).forEach((key, value) -> values.put(key + " of " + mechanism, value));
-                values.put(MAX_REAUTH + " of " + mechanism, settings.value(mechanism, MAX_REAUTH));
+                ConfigKey<Long> reauth = SecurityConfigs.CONNECTIONS_MAX_REAUTH_MS;
+                values.put(reauth + " of " + mechanism, settings.get(mechanism, reauth));
             }
         }
         return values;

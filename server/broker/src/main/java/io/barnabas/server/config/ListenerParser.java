@@ -2,6 +2,8 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.config.keys.NetworkConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,8 +20,6 @@ import java.util.regex.Pattern;
 /** Reads listeners, advertised.listeners and the keys around them, and checks them against each other. */
 final class ListenerParser {
     private static final Pattern END_POINT = Pattern.compile("^(.*)://\\[?([0-9a-zA-Z\\-%._:]*)\\]?:(-?[0-9]+)");
-    private static final String INTER_BROKER_NAME = "inter.broker.listener.name";
-    private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
     private final KafkaConfig config;
@@ -35,12 +35,12 @@ final class ListenerParser {
     }
 
     private ListenerConfig parse() {
-        List<Listener> listeners = endPoints("listeners", config.getString("listeners"), true);
-        String advertisedText = config.getString("advertised.listeners");
+        List<Listener> listeners = endPoints("listeners", config.get(NetworkConfigs.LISTENERS), true);
+        String advertisedText = config.get(NetworkConfigs.ADVERTISED_LISTENERS);
         List<Listener> advertised =
                 advertisedText == null ? listeners : endPoints("advertised.listeners", advertisedText, false);
         String interBrokerName = interBrokerListenerName();
-        String controlPlaneName = config.getString("control.plane.listener.name");
+        String controlPlaneName = config.get(NetworkConfigs.CONTROL_PLANE_LISTENER_NAME);
         Optional<String> controlPlane =
                 controlPlaneName == null ? Optional.empty() : Optional.of(controlPlaneName.toUpperCase(Locale.ROOT));
         throwIfInconsistent(names(listeners), advertised, interBrokerName, controlPlane);
@@ -49,8 +49,8 @@ final class ListenerParser {
     }
 
     private Map<String, SecurityProtocol> protocolMap() {
-        String key = "listener.security.protocol.map";
-        String text = config.getString(key);
+        String key = NetworkConfigs.LISTENER_SECURITY_PROTOCOL_MAP.name();
+        String text = config.get(NetworkConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
         Map<String, SecurityProtocol> map = new HashMap<>();
         for (String entry : KafkaConfigViews.csv(text)) {
             int colon = entry.lastIndexOf(':');
@@ -150,28 +150,30 @@ final class ListenerParser {
     }
 
     private String interBrokerListenerName() {
-        String name = config.getString(INTER_BROKER_NAME);
+        String name = config.get(NetworkConfigs.INTER_BROKER_LISTENER_NAME);
         if (name == null) {
-            return protocol(config.getString(INTER_BROKER_PROTOCOL), INTER_BROKER_PROTOCOL)
+            return protocol(
+                            config.get(ReplicationConfigs.SECURITY_INTER_BROKER_PROTOCOL),
+                            "security.inter.broker.protocol")
                     .name();
         }
-        if (config.isSet(INTER_BROKER_PROTOCOL)) {
+        if (config.isSet(ReplicationConfigs.SECURITY_INTER_BROKER_PROTOCOL)) {
             throw ConfigException.invalidValue(
-                    INTER_BROKER_NAME,
+                    "inter.broker.listener.name",
                     name,
-                    "it and " + INTER_BROKER_PROTOCOL + " say the same in two ways, set only one");
+                    "it and security.inter.broker.protocol say the same in two ways, set only one");
         }
         return name.toUpperCase(Locale.ROOT);
     }
 
     private SecurityProtocol interBrokerProtocol(String listenerName) {
-        if (config.getString(INTER_BROKER_NAME) == null) {
+        if (config.get(NetworkConfigs.INTER_BROKER_LISTENER_NAME) == null) {
             return SecurityProtocol.valueOf(listenerName);
         }
         SecurityProtocol protocol = protocols.get(listenerName);
         if (protocol == null) {
             throw ConfigException.invalidValue(
-                    INTER_BROKER_NAME, listenerName, "no such listener in listener.security.protocol.map");
+                    "inter.broker.listener.name", listenerName, "no such listener in listener.security.protocol.map");
         }
         return protocol;
     }
@@ -193,7 +195,7 @@ final class ListenerParser {
         for (Listener listener : advertised) {
             if (listener.host().equals("0.0.0.0")) {
                 throw ConfigException.invalidValue(
-                        config.isSet("advertised.listeners") ? "advertised.listeners" : "listeners",
+                        config.isSet(NetworkConfigs.ADVERTISED_LISTENERS) ? "advertised.listeners" : "listeners",
                         listener,
                         "nobody can connect to 0.0.0.0: set advertised.listeners to this machine's name or address"
                                 + " (an empty host in listeners also listens everywhere)");

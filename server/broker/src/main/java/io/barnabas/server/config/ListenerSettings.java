@@ -1,10 +1,12 @@
 package io.barnabas.server.config;
 
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The security settings in force for one listener. {@code listener.name.LISTENER.KEY} overrides {@code KEY}, and for SASL
@@ -26,54 +28,45 @@ public final class ListenerSettings {
     }
 
     /** The value of a key. */
-    public Object value(String key) {
-        return isOwn(key) ? parse(key, prefix + key) : config.value(key);
+    public <T> T get(ConfigKey<T> key) {
+        return isOwn(key) ? key.parse(config.originals().get(prefix + key.name())) : config.get(key);
     }
 
     /** The value of a key for one SASL mechanism. */
-    public Object value(String mechanism, String key) {
-        String own = prefix + mechanism.toLowerCase(Locale.ROOT) + "." + key;
-        return config.originals().containsKey(own) ? parse(key, own) : value(key);
+    public <T> T get(String mechanism, ConfigKey<T> key) {
+        String own = prefix + mechanism.toLowerCase(Locale.ROOT) + "." + key.name();
+        return config.originals().containsKey(own)
+                ? key.parse(config.originals().get(own))
+                : get(key);
     }
 
     /** Whether the key is set for this listener. */
-    public boolean isOwn(String key) {
-        return config.originals().containsKey(prefix + key);
+    public boolean isOwn(ConfigKey<?> key) {
+        return config.originals().containsKey(prefix + key.name());
     }
 
     /** Whether OAUTHBEARER accepts unsigned tokens. */
     public boolean allowsUnsignedTokens() {
-        return config.getBoolean(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS);
+        return config.get(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS);
     }
 
     /** All {@code ssl.*} settings, by their names without a prefix. */
     public Map<String, Object> tls() {
-        return startingWith("ssl.");
+        return startingWith("ssl.", this::get);
     }
 
     /** All {@code sasl.*} settings for a mechanism, by their names without a prefix. */
     public Map<String, Object> sasl(String mechanism) {
-        Map<String, Object> values = new HashMap<>();
-        for (String key : startingWith("sasl.").keySet()) {
-            values.put(key, value(mechanism, key));
-        }
-        return values;
+        return startingWith("sasl.", key -> get(mechanism, key));
     }
 
-    private Map<String, Object> startingWith(String start) {
+    private static Map<String, Object> startingWith(String start, Function<ConfigKey<?>, Object> read) {
         Map<String, Object> values = new HashMap<>();
-        for (String key : BrokerConfigDef.DEF.names()) {
-            if (key.startsWith(start)) {
-                values.put(key, value(key));
+        for (ConfigKey<?> key : BrokerConfigDef.DEF.keys().values()) {
+            if (key.name().startsWith(start)) {
+                values.put(key.name(), read.apply(key));
             }
         }
         return values;
-    }
-
-    private Object parse(String key, String prefixedKey) {
-        return BrokerConfigDef.DEF
-                .key(key)
-                .orElseThrow()
-                .parse(config.originals().get(prefixedKey));
     }
 }

@@ -1,9 +1,7 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
-import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.Password;
-import io.barnabas.server.config.keys.BrokerConfigDef;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -40,14 +38,8 @@ public final class OfflineBrokerConfig {
                     + "). Add the broker's secret to --add-config, with its other password.encoder settings if it"
                     + " has any. They only encrypt the values and are not stored.");
         }
-        PasswordEncoder encoder =
-                new PasswordEncoder(new Password(settings.get(SECRET)), name -> value(name, settings.get(name)));
+        PasswordEncoder encoder = new PasswordEncoder(new Password(settings.get(SECRET)), settings);
         secrets.forEach(name -> stored.put(name, encoder.encode(stored.get(name))));
         return stored;
-    }
-
-    private static Object value(String name, String text) {
-        ConfigKey key = BrokerConfigDef.DEF.key(name).orElseThrow();
-        return text == null ? key.defaultValue() : key.parse(text);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.security.AlgorithmParameters;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
@@ -52,14 +52,14 @@ final class PasswordEncoder {
     /**
      * Uses the algorithms in {@code password.encoder.*}.
      *
-     * @param settings the parsed values of the broker's settings by name
+     * @param settings as in server.properties
      */
-    PasswordEncoder(Password secret, Function<String, Object> settings) {
+    PasswordEncoder(Password secret, Map<String, String> settings) {
         this.secret = secret;
-        this.keyFactoryAlgorithm = (String) settings.apply("password.encoder.keyfactory.algorithm");
-        this.cipherAlgorithm = (String) settings.apply("password.encoder.cipher.algorithm");
-        this.keyLength = (Integer) settings.apply("password.encoder.key.length");
-        this.iterations = (Integer) settings.apply("password.encoder.iterations");
+        this.keyFactoryAlgorithm = SecurityConfigs.PASSWORD_ENCODER_KEYFACTORY_ALGORITHM.valueIn(settings);
+        this.cipherAlgorithm = SecurityConfigs.PASSWORD_ENCODER_CIPHER_ALGORITHM.valueIn(settings);
+        this.keyLength = SecurityConfigs.PASSWORD_ENCODER_KEY_LENGTH.valueIn(settings);
+        this.iterations = SecurityConfigs.PASSWORD_ENCODER_ITERATIONS.valueIn(settings);
     }
 
     /**

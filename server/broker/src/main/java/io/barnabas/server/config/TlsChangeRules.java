@@ -4,6 +4,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.server.config.keys.SslConfigs;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -78,13 +79,13 @@ public final class TlsChangeRules {
         if (present.isEmpty()) {
             return;
         }
-        if (!Boolean.TRUE.equals(after.value("ssl.allow.dn.changes"))
+        if (!after.get(SslConfigs.SSL_ALLOW_DN_CHANGES)
                 && !subjects(certificates).equals(subjects(present))) {
             throw new ConfigException("The listener " + listener + " has a certificate for " + subjects(present)
                     + ", and the new one is for " + subjects(certificates)
                     + ". ssl.allow.dn.changes=true allows this.");
         }
-        if (!Boolean.TRUE.equals(after.value("ssl.allow.san.changes"))
+        if (!after.get(SslConfigs.SSL_ALLOW_SAN_CHANGES)
                 && !alternativeNames(certificates).containsAll(alternativeNames(present))) {
             throw new ConfigException("The listener " + listener + " has a certificate with the alternative names "
                     + alternativeNames(present) + ", and the new one has only " + alternativeNames(certificates)

@@ -5,6 +5,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ public final class TopicConfigs {
     /** Returns the defaults of topics: the broker's settings under their topic-level keys. */
     static Map<String, String> defaults(KafkaConfig config) {
         Map<String, String> defaults = new HashMap<>();
-        for (ConfigKey key : TopicConfigDef.DEF.keys().values()) {
+        for (ConfigKey<?> key : TopicConfigDef.DEF.keys().values()) {
             Optional<String> serverKey = TopicConfigDef.serverKey(key.name());
             Object value = serverKey.isPresent() ? config.value(serverKey.get()) : key.defaultValue();
             defaults.put(key.name(), key.type().format(value));
@@ -52,7 +53,7 @@ public final class TopicConfigs {
         if (config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV1)) {
             return MetadataVersion.IBP_3_0_IV1.version();
         }
-        return MetadataVersion.parse(config.getString("log.message.format.version"))
+        return MetadataVersion.parse(config.get(LogConfigs.LOG_MESSAGE_FORMAT_VERSION))
                 .orElseThrow()
                 .version();
     }
@@ -112,7 +113,7 @@ public final class TopicConfigs {
     /** Refuses new settings that need a schema registry. */
     static void throwIfWithoutRegistry(KafkaConfig config, Map<String, String> overrides) {
         boolean validates = SchemaConfigs.TOPIC.parse(overrides).containsValue(true);
-        if (validates && !config.isSet(SchemaConfigs.URL)) {
+        if (validates && !config.originals().containsKey(SchemaConfigs.URL)) {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Schema ids can be validated only if all brokers have the setting " + SchemaConfigs.URL);

@@ -5,6 +5,7 @@ import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
@@ -54,6 +55,6 @@ public record ApiServices(
     }
 
     boolean verifiesTransactions() {
-        return config().getBoolean("transaction.partition.verification.enable");
+        return config().get(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE);
     }
 }

@@ -2,8 +2,11 @@ package io.barnabas.server.handler;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.OffsetsConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import java.util.List;
@@ -33,20 +36,20 @@ public final class CoordinatorTopic {
      * @param served what cannot be served without it
      * @param replicationFactorKey the setting with the number of replicas
      */
-    public record Kind(String topic, String words, String served, String replicationFactorKey) {
+    public record Kind(String topic, String words, String served, ConfigKey<Short> replicationFactorKey) {
         /** The topic of consumer groups. */
         public static final Kind OFFSETS = new Kind(
                 InternalTopics.GROUP_METADATA,
                 "offsets topic",
                 "no consumer group",
-                "offsets.topic.replication.factor");
+                OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR);
 
         /** The topic of transactions. */
         public static final Kind TRANSACTIONS = new Kind(
                 InternalTopics.TRANSACTION_STATE,
                 "transactions state topic",
                 "no transactional producer",
-                "transaction.state.log.replication.factor");
+                TransactionConfigs.TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
     }
 
     private final Kind kind;
@@ -73,7 +76,7 @@ public final class CoordinatorTopic {
         this.creation = creation;
         this.metadataCache = metadataCache;
         this.waits = waits;
-        this.replicationFactor = config.getShort(kind.replicationFactorKey());
+        this.replicationFactor = config.get(kind.replicationFactorKey());
         this.time = time;
         this.nextLogNs = new AtomicLong(time.nanoseconds());
     }

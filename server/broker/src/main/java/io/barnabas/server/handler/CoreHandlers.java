@@ -4,6 +4,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.controller.LocalBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -46,7 +47,7 @@ public final class CoreHandlers {
                 new ListOffsetsHandler(replicas),
                 new DeleteRecordsHandler(replicas),
                 new DescribeProducersHandler(replicas, services.metadataCache()),
-                new WriteTxnMarkersHandler(replicas, config.getInt("request.timeout.ms")),
+                new WriteTxnMarkersHandler(replicas, config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),
                 new OffsetForLeaderEpochHandler(replicas),
                 new DescribeLogDirsHandler(replicas),
                 new AlterReplicaLogDirsHandler(replicas));

@@ -12,6 +12,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
+import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class GroupHandlers {
             ApiServices services, GroupCoordinator coordinator, ConsumerOffsets offsets) {
         MetadataCache metadataCache = services.metadataCache();
         ConsumerOffsetsInStore inStore = new ConsumerOffsetsInStore(
-                offsets, metadataCache, services.config().getInt("offset.metadata.max.bytes"));
+                offsets, metadataCache, services.config().get(OffsetsConfigs.OFFSET_METADATA_MAX_BYTES));
         return List.of(
                 new OffsetCommitHandler(coordinator, metadataCache, inStore),
                 new TxnOffsetCommitHandler(

@@ -3,6 +3,8 @@ package io.barnabas.server.handler;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.OffsetsConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import java.util.Map;
 
 /** The configuration of topics that the broker creates itself. */
@@ -17,30 +19,32 @@ final class NewTopics {
             case InternalTopics.GROUP_METADATA ->
                 new NewTopic(
                         topic,
-                        config.getInt("offsets.topic.num.partitions"),
-                        config.getShort("offsets.topic.replication.factor"),
+                        config.get(OffsetsConfigs.OFFSETS_TOPIC_NUM_PARTITIONS),
+                        config.get(OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR),
                         Map.of(),
                         Map.of(
                                 "cleanup.policy", "compact",
                                 "compression.type", "producer",
-                                "segment.bytes", text(config, "offsets.topic.segment.bytes")));
+                                "segment.bytes",
+                                        config.get(OffsetsConfigs.OFFSETS_TOPIC_SEGMENT_BYTES)
+                                                .toString()));
             case InternalTopics.TRANSACTION_STATE ->
                 new NewTopic(
                         topic,
-                        config.getInt("transaction.state.log.num.partitions"),
-                        config.getShort("transaction.state.log.replication.factor"),
+                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
+                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
                         Map.of(),
                         Map.of(
                                 "cleanup.policy", "compact",
                                 "compression.type", "uncompressed",
-                                "min.insync.replicas", text(config, "transaction.state.log.min.isr"),
-                                "segment.bytes", text(config, "transaction.state.log.segment.bytes"),
+                                "min.insync.replicas",
+                                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_MIN_ISR)
+                                                .toString(),
+                                "segment.bytes",
+                                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_SEGMENT_BYTES)
+                                                .toString(),
                                 "unclean.leader.election.enable", "false"));
             default -> new NewTopic(topic, BROKER_DEFAULT, (short) BROKER_DEFAULT, Map.of(), Map.of());
         };
-    }
-
-    private static String text(KafkaConfig config, String key) {
-        return String.valueOf(config.value(key));
     }
 }

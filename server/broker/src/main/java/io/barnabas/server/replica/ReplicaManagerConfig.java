@@ -1,6 +1,8 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 
 /**
  * The settings of {@link ReplicaManager}.
@@ -29,7 +31,7 @@ public record ReplicaManagerConfig(
         return new ReplicaManagerConfig(
                 brokerId,
                 config.replication().lagTimeMaxMs(),
-                RackAwareReplicaSelector.CLASS_NAME.equals(config.getString("replica.selector.class")),
-                config.getInt("transaction.max.timeout.ms"));
+                RackAwareReplicaSelector.CLASS_NAME.equals(config.get(ReplicationConfigs.REPLICA_SELECTOR_CLASS)),
+                config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS));
     }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.ConfigOp.Type;
+import io.barnabas.server.config.keys.LogCleanerConfigs;
+import io.barnabas.server.config.keys.LogConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -155,7 +157,7 @@ class ConfigChangesTest {
                 brokers.withDefaultOverrides(all).withBrokerOverrides(one).effective();
 
         assertEquals(5, effective.logRetentionTimeMs());
-        assertEquals(99, effective.getInt("message.max.bytes"));
+        assertEquals(99, effective.get(LogConfigs.MESSAGE_MAX_BYTES));
         assertEquals(7 * 3_600_000L, brokers.effective().logRetentionTimeMs());
     }
 
@@ -169,7 +171,7 @@ class ConfigChangesTest {
                         map("broker.id=9;log.retention.ms=0;min.insync.replicas=2"),
                         ignored::add);
 
-        assertEquals(2, loaded.effective().getInt("log.cleaner.threads"));
+        assertEquals(2, loaded.effective().get(LogCleanerConfigs.LOG_CLEANER_THREADS));
         assertEquals(2, loaded.effective().minInsyncReplicas());
         assertEquals(0, loaded.effective().brokerId());
         assertEquals(3, ignored.size(), ignored::toString);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.config.keys.ReplicationConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ class DynamicBrokerConfigTest {
 
         @Override
         public void reconfigure(KafkaConfig before, KafkaConfig after) {
-            told.add(after.getInt("num.replica.fetchers"));
+            told.add(after.get(ReplicationConfigs.NUM_REPLICA_FETCHERS));
         }
     }
 
@@ -55,7 +56,7 @@ class DynamicBrokerConfigTest {
         store.change(ConfigEntity.topic("1"), Map.of("num.replica.fetchers", "9"));
 
         assertEquals(List.of(2, 3, 4), fetchers.told);
-        assertEquals(4, dynamic.current().effective().getInt("num.replica.fetchers"));
+        assertEquals(4, dynamic.current().effective().get(ReplicationConfigs.NUM_REPLICA_FETCHERS));
     }
 
     @Test

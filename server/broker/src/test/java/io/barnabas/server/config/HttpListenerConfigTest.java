@@ -21,7 +21,7 @@ class HttpListenerConfigTest {
                 "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093,SECURE://:9094,SSL://:9095",
                 "listener.security.protocol.map",
                 "PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SECURE:SASL_SSL,SSL:SSL",
-                BarnabasConfigs.HTTP_LISTENER,
+                BarnabasConfigs.HTTP_LISTENER.name(),
                 listener));
     }
 
@@ -41,13 +41,13 @@ class HttpListenerConfigTest {
     @ValueSource(strings = {"8090", "127.0.0.1", "127.0.0.1:65536", "http://127.0.0.1:8090", "a b:1", "::1:8090"})
     void shouldRefuseToStartWithAnotherForm(String text) {
         String message = assertThrows(ConfigException.class, () -> config(text)).getMessage();
-        assertTrue(message.contains(BarnabasConfigs.HTTP_LISTENER) && message.contains("host:port"), message);
+        assertTrue(message.contains(BarnabasConfigs.HTTP_LISTENER.name()) && message.contains("host:port"), message);
     }
 
     @ParameterizedTest
     @CsvSource({"'', ''", "/, ''", "/kafka, /kafka", "/tools/kafka-1/, /tools/kafka-1"})
     void shouldReadAPathPrefix(String text, String expected) {
-        assertEquals(expected, HttpListenerConfig.pathPrefix(config(BarnabasConfigs.HTTP_PATH_PREFIX, text)));
+        assertEquals(expected, HttpListenerConfig.pathPrefix(config(BarnabasConfigs.HTTP_PATH_PREFIX.name(), text)));
     }
 
     @ParameterizedTest
@@ -68,11 +68,11 @@ class HttpListenerConfigTest {
 
     private static KafkaConfig config(String key, String value) {
         return KafkaConfig.of(
-                Map.of("zookeeper.connect", "zk:2181", BarnabasConfigs.HTTP_LISTENER, ":8090", key, value));
+                Map.of("zookeeper.connect", "zk:2181", BarnabasConfigs.HTTP_LISTENER.name(), ":8090", key, value));
     }
 
     @Test
     void shouldAcceptThatThereIsNone() {
-        assertEquals("", config("").getString(BarnabasConfigs.HTTP_LISTENER));
+        assertEquals("", config("").get(BarnabasConfigs.HTTP_LISTENER));
     }
 }

@@ -10,6 +10,7 @@ import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.FailureDetectionConfig;
+import io.barnabas.server.config.keys.NetworkConfigs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ class KafkaConfigTest {
         assertEquals(7, config.brokerId());
         assertEquals(Optional.of("r1"), config.rack());
         assertEquals(List.of(Path.of("/a"), Path.of("/b")), config.logDirs());
-        assertEquals(2, config.getInt("num.network.threads"));
+        assertEquals(2, config.get(NetworkConfigs.NUM_NETWORK_THREADS));
         assertEquals(Map.of("10.0.0.1", 5), config.maxConnectionsPerIpOverrides());
         assertEquals(
                 List.of("PLAINTEXT://:9092", "EXTERNAL://[::1]:19092"),

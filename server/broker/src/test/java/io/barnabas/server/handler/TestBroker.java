@@ -12,6 +12,7 @@ import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.controller.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.metadata.MetadataCache;
@@ -129,7 +130,7 @@ final class TestBroker implements AutoCloseable {
         Random random = new Random(17);
         sessionCache = new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), random::nextInt);
         ClientQuotas quotas = new ClientQuotas(
-                new QuotaWindows(config.getInt("quota.window.num"), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
+                new QuotaWindows(config.get(QuotaConfigs.QUOTA_WINDOW_NUM), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();
         ApiServices services = services(config);
         List<RequestHandler<?>> served = new ArrayList<>(features.handlers(services));

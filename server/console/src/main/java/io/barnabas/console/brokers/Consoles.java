@@ -50,10 +50,10 @@ final class Consoles {
                 .setResources(List.of(new DescribeConfigsResource()
                         .setResourceType(BROKER)
                         .setResourceName(Integer.toString(id))
-                        .setConfigurationKeys(List.of(BarnabasConfigs.HTTP_LISTENER))));
+                        .setConfigurationKeys(List.of(BarnabasConfigs.HTTP_LISTENER.name()))));
         return brokers.send(id, request, 1, (DescribeConfigsResponseData response) -> response.results().stream()
                 .flatMap(result -> result.configs().stream())
-                .filter(config -> config.name().equals(BarnabasConfigs.HTTP_LISTENER) && config.value() != null)
+                .filter(config -> config.name().equals(BarnabasConfigs.HTTP_LISTENER.name()) && config.value() != null)
                 .map(DescribeConfigsResponseData.DescribeConfigsResourceResult::value)
                 .findFirst()
                 .orElse(""));

@@ -28,8 +28,8 @@ public final class IntegrationPages {
                 new SubjectPage(registry, brokerId, templates),
                 Section.CONNECTORS.path(),
                 new ConnectorsPage(
-                        connect(config.getString(BarnabasConfigs.CONNECT_URL)),
-                        config.getBoolean(BarnabasConfigs.HTTP_ACTIONS),
+                        connect(config.get(BarnabasConfigs.CONNECT_URL)),
+                        config.get(BarnabasConfigs.HTTP_ACTIONS),
                         brokerId,
                         templates));
     }
@@ -47,7 +47,7 @@ public final class IntegrationPages {
             return null;
         }
         try {
-            RestServer server = RestServer.parse(BarnabasConfigs.CONNECT_URL, url);
+            RestServer server = RestServer.parse(BarnabasConfigs.CONNECT_URL.name(), url);
             return new RestSource("Kafka Connect", List.of(server), new RestClient(Optional.empty()));
         } catch (ConfigException e) {
             return path -> {

@@ -58,7 +58,7 @@ public final class TopicPages {
                         schemas,
                         offsets,
                         metadata,
-                        broker.config().getBoolean(BarnabasConfigs.HTTP_ACTIONS),
+                        broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
                         id,
                         templates));
     }

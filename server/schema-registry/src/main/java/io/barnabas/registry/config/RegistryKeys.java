@@ -50,7 +50,7 @@ final class RegistryKeys {
     private RegistryKeys() {}
 
     static ConfigDef all() {
-        List<ConfigKey> keys = new ArrayList<>(List.of(
+        List<ConfigKey<?>> keys = new ArrayList<>(List.of(
                 list(BOOTSTRAP_SERVERS, List.of(), HIGH, "Kafka brokers, such as PLAINTEXT://host:9092."),
                 string(ZOOKEEPER, "", LOW, "ZooKeeper, where the brokers are found if there is no other setting."),
                 string(TOPIC, "_schemas", HIGH, "The topic with the schemas."),

@@ -72,9 +72,9 @@ public final class EmbeddedCluster implements ClusterRuntime {
         settings.put("transaction.state.log.replication.factor", replicas);
         settings.put("transaction.state.log.min.isr", count > 1 ? "2" : "1");
         // Brokers only stop in order here.
-        settings.put(BarnabasConfigs.FAILURE_DETECTION_ENABLE, "false");
+        settings.put(BarnabasConfigs.FAILURE_DETECTION_ENABLE.name(), "false");
         // Machines that run tests are often busy.
-        settings.put(BarnabasConfigs.SLOW_REQUEST_MS, "0");
+        settings.put(BarnabasConfigs.SLOW_REQUEST_MS.name(), "0");
         // A group starts with its first member.
         settings.put("group.initial.rebalance.delay.ms", "0");
         return settings;

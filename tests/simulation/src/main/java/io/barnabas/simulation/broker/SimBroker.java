@@ -19,6 +19,8 @@ import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
+import io.barnabas.server.config.keys.ReplicationConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.security.AclAuthorizer;
@@ -82,7 +84,7 @@ public final class SimBroker {
         all.put("listeners", LISTENER + "://" + host(id) + ":" + PORT);
         all.put("log.dirs", "/d0,/d1");
         this.config = KafkaConfig.of(all);
-        this.disk = new SimDisk(config.getInt("min.insync.replicas"));
+        this.disk = new SimDisk(config.get(ReplicationConfigs.MIN_INSYNC_REPLICAS));
         Random random = queue.random();
         this.time = new SimTime(queue, random.nextInt(4_000) - 2_000, random.nextInt(1_000_000));
     }
@@ -220,7 +222,7 @@ public final class SimBroker {
     }
 
     private Authorizer authorizer() {
-        if (config.getString("authorizer.class.name").isEmpty()) {
+        if (config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME).isEmpty()) {
             return Authorizer.ALLOW_ALL;
         }
         AclStore acls = coordination.aclStore(ACL_CHANGE_TIMEOUT_MS);

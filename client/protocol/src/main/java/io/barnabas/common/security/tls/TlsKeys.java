@@ -15,7 +15,7 @@ import java.util.List;
 public final class TlsKeys {
     private TlsKeys() {}
 
-    public static List<ConfigKey> ofClients() {
+    public static List<ConfigKey<?>> ofClients() {
         return List.of(
                 list("ssl.cipher.suites", null, LOW, "Cipher suites; unset for the JVM's choice."),
                 list("ssl.enabled.protocols", List.of("TLSv1.2", "TLSv1.3"), MEDIUM, "Versions of TLS offered."),

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** All settings of a broker. */
 public final class BrokerConfigDef {
-    private static final List<List<ConfigKey>> ROOMS = List.of(
+    private static final List<List<ConfigKey<?>>> ROOMS = List.of(
             ServerConfigs.KEYS,
             NetworkConfigs.KEYS,
             LogConfigs.KEYS,
@@ -32,9 +32,9 @@ public final class BrokerConfigDef {
 
     private BrokerConfigDef() {}
 
-    private static List<ConfigKey> all() {
-        List<ConfigKey> keys = new ArrayList<>();
-        for (List<ConfigKey> room : ROOMS) {
+    private static List<ConfigKey<?>> all() {
+        List<ConfigKey<?>> keys = new ArrayList<>();
+        for (List<ConfigKey<?>> room : ROOMS) {
             keys.addAll(room);
         }
         return keys;

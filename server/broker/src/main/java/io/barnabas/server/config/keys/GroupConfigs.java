@@ -11,8 +11,63 @@ import io.barnabas.common.config.Validators;
 import java.util.List;
 
 /** Consumer groups: sessions, sizes, rebalances. */
-final class GroupConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class GroupConfigs {
+    public static final ConfigKey<Integer> GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS = int32(
+                    "group.consumer.heartbeat.interval.ms",
+                    5000,
+                    MEDIUM,
+                    "Pause between heartbeats told to members (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS = int32(
+                    "group.consumer.max.heartbeat.interval.ms",
+                    15_000,
+                    MEDIUM,
+                    "Upper bound of heartbeat intervals (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS = int32(
+                    "group.consumer.max.session.timeout.ms",
+                    60_000,
+                    MEDIUM,
+                    "Upper bound of session time-outs (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS = int32(
+                    "group.consumer.min.heartbeat.interval.ms",
+                    5000,
+                    MEDIUM,
+                    "Lower bound of heartbeat intervals (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS = int32(
+                    "group.consumer.min.session.timeout.ms",
+                    45_000,
+                    MEDIUM,
+                    "Lower bound of session time-outs (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_SESSION_TIMEOUT_MS = int32(
+                    "group.consumer.session.timeout.ms",
+                    45_000,
+                    MEDIUM,
+                    "A member silent for this long is removed (KIP-848), milliseconds.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_INITIAL_REBALANCE_DELAY_MS = int32(
+            "group.initial.rebalance.delay.ms",
+            3000,
+            MEDIUM,
+            "Wait for more members before an empty group first rebalances, milliseconds.");
+    public static final ConfigKey<Integer> GROUP_MAX_SESSION_TIMEOUT_MS = int32(
+            "group.max.session.timeout.ms",
+            1_800_000,
+            MEDIUM,
+            "Longest session time-out a consumer may ask for, milliseconds.");
+    public static final ConfigKey<Integer> GROUP_MAX_SIZE = int32(
+                    "group.max.size", Integer.MAX_VALUE, MEDIUM, "Most members of one consumer group.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_MIN_SESSION_TIMEOUT_MS = int32(
+            "group.min.session.timeout.ms",
+            6000,
+            MEDIUM,
+            "Shortest session time-out a consumer may ask for, milliseconds.");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             list(
                     "group.consumer.assignors",
                     List.of(
@@ -20,24 +75,9 @@ final class GroupConfigs {
                             "org.apache.kafka.coordinator.group.assignor.RangeAssignor"),
                     MEDIUM,
                     "Assignors of consumer groups (KIP-848), the default first."),
-            int32(
-                            "group.consumer.heartbeat.interval.ms",
-                            5000,
-                            MEDIUM,
-                            "Pause between heartbeats told to members (KIP-848), milliseconds.")
-                    .atLeast(1),
-            int32(
-                            "group.consumer.max.heartbeat.interval.ms",
-                            15_000,
-                            MEDIUM,
-                            "Upper bound of heartbeat intervals (KIP-848), milliseconds.")
-                    .atLeast(1),
-            int32(
-                            "group.consumer.max.session.timeout.ms",
-                            60_000,
-                            MEDIUM,
-                            "Upper bound of session time-outs (KIP-848), milliseconds.")
-                    .atLeast(1),
+            GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
+            GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS,
+            GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS,
             int32("group.consumer.max.size", Integer.MAX_VALUE, MEDIUM, "Most members of one group (KIP-848).")
                     .atLeast(1),
             string(
@@ -47,24 +87,9 @@ final class GroupConfigs {
                             "Whether groups may move between the classic protocol and KIP-848's.")
                     .validatedBy(Validators.oneOfIgnoringCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL"))
                     .hidden(),
-            int32(
-                            "group.consumer.min.heartbeat.interval.ms",
-                            5000,
-                            MEDIUM,
-                            "Lower bound of heartbeat intervals (KIP-848), milliseconds.")
-                    .atLeast(1),
-            int32(
-                            "group.consumer.min.session.timeout.ms",
-                            45_000,
-                            MEDIUM,
-                            "Lower bound of session time-outs (KIP-848), milliseconds.")
-                    .atLeast(1),
-            int32(
-                            "group.consumer.session.timeout.ms",
-                            45_000,
-                            MEDIUM,
-                            "A member silent for this long is removed (KIP-848), milliseconds.")
-                    .atLeast(1),
+            GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
+            GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS,
+            GROUP_CONSUMER_SESSION_TIMEOUT_MS,
             int32(
                             "group.coordinator.append.linger.ms",
                             10,
@@ -81,23 +106,10 @@ final class GroupConfigs {
                     .eachOneOf("consumer", "classic", "share", "unknown"),
             int32("group.coordinator.threads", 1, MEDIUM, "Threads of the group coordinator.")
                     .atLeast(1),
-            int32(
-                    "group.initial.rebalance.delay.ms",
-                    3000,
-                    MEDIUM,
-                    "Wait for more members before an empty group first rebalances, milliseconds."),
-            int32(
-                    "group.max.session.timeout.ms",
-                    1_800_000,
-                    MEDIUM,
-                    "Longest session time-out a consumer may ask for, milliseconds."),
-            int32("group.max.size", Integer.MAX_VALUE, MEDIUM, "Most members of one consumer group.")
-                    .atLeast(1),
-            int32(
-                    "group.min.session.timeout.ms",
-                    6000,
-                    MEDIUM,
-                    "Shortest session time-out a consumer may ask for, milliseconds."));
+            GROUP_INITIAL_REBALANCE_DELAY_MS,
+            GROUP_MAX_SESSION_TIMEOUT_MS,
+            GROUP_MAX_SIZE,
+            GROUP_MIN_SESSION_TIMEOUT_MS);
 
     private GroupConfigs() {}
 }

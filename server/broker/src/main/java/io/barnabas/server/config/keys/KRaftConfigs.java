@@ -16,8 +16,24 @@ import java.util.List;
  * Keys of KRaft mode. They are accepted so that files with them can be loaded, but have no effect, because this broker
  * uses ZooKeeper.
  */
-final class KRaftConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class KRaftConfigs {
+    public static final ConfigKey<String> CONTROLLER_LISTENER_NAMES =
+            string("controller.listener.names", null, HIGH, "KRaft: listeners of the controllers.");
+    public static final ConfigKey<List<String>> CONTROLLER_QUORUM_BOOTSTRAP_SERVERS = list(
+                    "controller.quorum.bootstrap.servers",
+                    List.of(),
+                    HIGH,
+                    "KRaft: host:port,... from which the quorum is found.")
+            .validatedBy(BrokerValidators.bootstrapServers());
+    public static final ConfigKey<List<String>> CONTROLLER_QUORUM_VOTERS = list(
+                    "controller.quorum.voters", List.of(), HIGH, "KRaft: id@host:port,... of the voters.")
+            .validatedBy(BrokerValidators.quorumVoters());
+    public static final ConfigKey<Integer> NODE_ID = int32("node.id", -1, HIGH, "KRaft's name of broker.id.");
+    public static final ConfigKey<List<String>> PROCESS_ROLES = list(
+                    "process.roles", List.of(), HIGH, "KRaft: what this process is; must be empty here.")
+            .eachOneOf("broker", "controller");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             int32(
                     "broker.heartbeat.interval.ms",
                     2000,
@@ -28,18 +44,13 @@ final class KRaftConfigs {
                     9000,
                     MEDIUM,
                     "KRaft: a broker silent for this long is fenced, milliseconds."),
-            string("controller.listener.names", null, HIGH, "KRaft: listeners of the controllers."),
+            CONTROLLER_LISTENER_NAMES,
             int32(
                     "controller.quorum.append.linger.ms",
                     25,
                     MEDIUM,
                     "KRaft: how long the leader gathers records before writing, milliseconds."),
-            list(
-                            "controller.quorum.bootstrap.servers",
-                            List.of(),
-                            HIGH,
-                            "KRaft: host:port,... from which the quorum is found.")
-                    .validatedBy(BrokerValidators.bootstrapServers()),
+            CONTROLLER_QUORUM_BOOTSTRAP_SERVERS,
             int32(
                     "controller.quorum.election.backoff.max.ms",
                     1000,
@@ -65,8 +76,7 @@ final class KRaftConfigs {
                     20,
                     LOW,
                     "KRaft: pause before a failed request is repeated, milliseconds."),
-            list("controller.quorum.voters", List.of(), HIGH, "KRaft: id@host:port,... of the voters.")
-                    .validatedBy(BrokerValidators.quorumVoters()),
+            CONTROLLER_QUORUM_VOTERS,
             bool(
                     "eligible.leader.replicas.enable",
                     false,
@@ -130,9 +140,8 @@ final class KRaftConfigs {
                     604_800_000L,
                     HIGH,
                     "KRaft: time metadata log and snapshots are kept, milliseconds."),
-            int32("node.id", -1, HIGH, "KRaft's name of broker.id."),
-            list("process.roles", List.of(), HIGH, "KRaft: what this process is; must be empty here.")
-                    .eachOneOf("broker", "controller"),
+            NODE_ID,
+            PROCESS_ROLES,
             int64("server.max.startup.time.ms", Long.MAX_VALUE, MEDIUM, "KRaft: longest start, milliseconds.")
                     .atLeast(0)
                     .hidden(),

@@ -14,19 +14,51 @@ import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
 /** Settings of logs: where they are, what a record may be, and how segments are indexed. */
-final class LogConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class LogConfigs {
+    public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS_ENABLE = bool(
+            "auto.create.topics.enable", true, HIGH, "Create a topic when a client asks for one that does not exist.");
+    public static final ConfigKey<Boolean> DELETE_TOPIC_ENABLE =
+            bool("delete.topic.enable", true, HIGH, "Allow topics to be deleted.");
+    public static final ConfigKey<String> LOG_DIR =
+            string("log.dir", "/tmp/kafka-logs", HIGH, "Directory of the logs when log.dirs is not set.");
+    public static final ConfigKey<String> LOG_DIRS =
+            string("log.dirs", null, HIGH, "Directories of the logs, comma-separated.");
+    public static final ConfigKey<Long> LOG_INITIAL_TASK_DELAY_MS = int64(
+                    "log.initial.task.delay.ms",
+                    30_000L,
+                    LOW,
+                    "Wait after the start before logs are tidied, milliseconds.")
+            .atLeast(0)
+            .hidden();
+    public static final ConfigKey<String> LOG_MESSAGE_FORMAT_VERSION = string(
+                    "log.message.format.version",
+                    "3.0-IV1",
+                    MEDIUM,
+                    "Format of stored batches; without effect from inter.broker.protocol.version 3.0 on.")
+            .validatedBy(BrokerValidators.metadataVersion());
+    public static final ConfigKey<Integer> MESSAGE_MAX_BYTES = int32(
+                    "message.max.bytes", 1_048_588, HIGH, "Largest batch accepted, bytes, after compression.")
+            .atLeast(0)
+            .clusterWide();
+    public static final ConfigKey<Integer> NUM_PARTITIONS = int32(
+                    "num.partitions", 1, MEDIUM, "Partitions of a topic created without saying how many.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> NUM_RECOVERY_THREADS_PER_DATA_DIR = int32(
+                    "num.recovery.threads.per.data.dir",
+                    1,
+                    HIGH,
+                    "Threads per log directory for recovery at the start and flushing at the stop.")
+            .atLeast(1)
+            .clusterWide();
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             className("alter.config.policy.class.name", null, LOW, "Class that may veto changes of configuration."),
             bool(
                     "alter.config.policy.kraft.compatibility.enable",
                     false,
                     LOW,
                     "Give the policy for changes the resulting values of lists, as in KRaft mode, not what is added or removed."),
-            bool(
-                    "auto.create.topics.enable",
-                    true,
-                    HIGH,
-                    "Create a topic when a client asks for one that does not exist."),
+            AUTO_CREATE_TOPICS_ENABLE,
             int32(
                             "compression.gzip.level",
                             -1,
@@ -52,7 +84,7 @@ final class LogConfigs {
                     .between(-131_072, 22)
                     .clusterWide(),
             className("create.topic.policy.class.name", null, LOW, "Class that may veto new topics."),
-            bool("delete.topic.enable", true, HIGH, "Allow topics to be deleted."),
+            DELETE_TOPIC_ENABLE,
             list(
                             "log.cleanup.policy",
                             List.of("delete"),
@@ -60,33 +92,22 @@ final class LogConfigs {
                             "What happens to old segments: delete, compact, or both.")
                     .eachOneOf("compact", "delete")
                     .clusterWide(),
-            string("log.dir", "/tmp/kafka-logs", HIGH, "Directory of the logs when log.dirs is not set."),
-            string("log.dirs", null, HIGH, "Directories of the logs, comma-separated."),
+            LOG_DIR,
+            LOG_DIRS,
             int32("log.index.interval.bytes", 4096, MEDIUM, "Bytes of records between two index entries.")
                     .atLeast(0)
                     .clusterWide(),
             int32("log.index.size.max.bytes", 10_485_760, MEDIUM, "Largest index of one segment, bytes.")
                     .atLeast(4)
                     .clusterWide(),
-            int64(
-                            "log.initial.task.delay.ms",
-                            30_000L,
-                            LOW,
-                            "Wait after the start before logs are tidied, milliseconds.")
-                    .atLeast(0)
-                    .hidden(),
+            LOG_INITIAL_TASK_DELAY_MS,
             bool(
                             "log.message.downconversion.enable",
                             true,
                             LOW,
                             "Convert batches for consumers that only know older formats.")
                     .clusterWide(),
-            string(
-                            "log.message.format.version",
-                            "3.0-IV1",
-                            MEDIUM,
-                            "Format of stored batches; without effect from inter.broker.protocol.version 3.0 on.")
-                    .validatedBy(BrokerValidators.metadataVersion()),
+            LOG_MESSAGE_FORMAT_VERSION,
             int64(
                             "log.message.timestamp.after.max.ms",
                             Long.MAX_VALUE,
@@ -117,18 +138,9 @@ final class LogConfigs {
                     .clusterWide(),
             bool("log.preallocate", false, MEDIUM, "Reserve the disk space of a segment when it is begun.")
                     .clusterWide(),
-            int32("message.max.bytes", 1_048_588, HIGH, "Largest batch accepted, bytes, after compression.")
-                    .atLeast(0)
-                    .clusterWide(),
-            int32("num.partitions", 1, MEDIUM, "Partitions of a topic created without saying how many.")
-                    .atLeast(1),
-            int32(
-                            "num.recovery.threads.per.data.dir",
-                            1,
-                            HIGH,
-                            "Threads per log directory for recovery at the start and flushing at the stop.")
-                    .atLeast(1)
-                    .clusterWide());
+            MESSAGE_MAX_BYTES,
+            NUM_PARTITIONS,
+            NUM_RECOVERY_THREADS_PER_DATA_DIR);
 
     private LogConfigs() {}
 }

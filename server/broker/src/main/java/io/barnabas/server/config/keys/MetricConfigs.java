@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Metrics and their reporters. */
 final class MetricConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+    static final List<ConfigKey<?>> KEYS = List.of(
             bool(
                     "auto.include.jmx.reporter",
                     true,

@@ -13,8 +13,23 @@ import io.barnabas.common.config.Validators;
 import java.util.List;
 
 /** Tiered storage (KIP-405). */
-final class RemoteLogConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class RemoteLogConfigs {
+    public static final ConfigKey<String> REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX = string(
+                    "remote.log.metadata.manager.impl.prefix",
+                    "rlmm.config.",
+                    MEDIUM,
+                    "Tiered storage: prefix of the settings handed to that class.")
+            .validatedBy(Validators.nonEmptyString());
+    public static final ConfigKey<String> REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX = string(
+                    "remote.log.storage.manager.impl.prefix",
+                    "rsm.config.",
+                    MEDIUM,
+                    "Tiered storage: prefix of the settings handed to that class.")
+            .validatedBy(Validators.nonEmptyString());
+    public static final ConfigKey<Boolean> REMOTE_LOG_STORAGE_SYSTEM_ENABLE =
+            bool("remote.log.storage.system.enable", false, MEDIUM, "Tiered storage: run it.");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             int32(
                             "remote.fetch.max.wait.ms",
                             500,
@@ -121,12 +136,7 @@ final class RemoteLogConfigs {
                             "Tiered storage: class that keeps the list of remote segments.")
                     .validatedBy(Validators.nonEmptyString()),
             string("remote.log.metadata.manager.class.path", null, MEDIUM, "Tiered storage: class path of that class."),
-            string(
-                            "remote.log.metadata.manager.impl.prefix",
-                            "rlmm.config.",
-                            MEDIUM,
-                            "Tiered storage: prefix of the settings handed to that class.")
-                    .validatedBy(Validators.nonEmptyString()),
+            REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX,
             string(
                             "remote.log.metadata.manager.listener.name",
                             null,
@@ -144,13 +154,8 @@ final class RemoteLogConfigs {
                             "Tiered storage: class that stores segments elsewhere.")
                     .validatedBy(Validators.nonEmptyString()),
             string("remote.log.storage.manager.class.path", null, MEDIUM, "Tiered storage: class path of that class."),
-            string(
-                            "remote.log.storage.manager.impl.prefix",
-                            "rsm.config.",
-                            MEDIUM,
-                            "Tiered storage: prefix of the settings handed to that class.")
-                    .validatedBy(Validators.nonEmptyString()),
-            bool("remote.log.storage.system.enable", false, MEDIUM, "Tiered storage: run it."));
+            REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX,
+            REMOTE_LOG_STORAGE_SYSTEM_ENABLE);
 
     private RemoteLogConfigs() {}
 }

@@ -16,11 +16,25 @@ import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
 /** Authentication by SASL. */
-final class SaslConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class SaslConfigs {
+    public static final ConfigKey<List<String>> SASL_ENABLED_MECHANISMS = list(
+                    "sasl.enabled.mechanisms", List.of("GSSAPI"), MEDIUM, "SASL mechanisms offered.")
+            .perBroker();
+    public static final ConfigKey<List<String>> SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES = list(
+                    "sasl.kerberos.principal.to.local.rules",
+                    List.of("DEFAULT"),
+                    MEDIUM,
+                    "Rules from Kerberos principals to short names.")
+            .perBroker();
+    public static final ConfigKey<String> SASL_MECHANISM_INTER_BROKER_PROTOCOL = string(
+                    "sasl.mechanism.inter.broker.protocol", "GSSAPI", MEDIUM, "SASL mechanism between brokers.")
+            .perBroker();
+    public static final ConfigKey<Integer> SASL_SERVER_MAX_RECEIVE_SIZE = int32(
+            "sasl.server.max.receive.size", 524_288, MEDIUM, "Largest SASL message before authentication, bytes.");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             className("sasl.client.callback.handler.class", null, MEDIUM, "Class of the client's SASL callbacks."),
-            list("sasl.enabled.mechanisms", List.of("GSSAPI"), MEDIUM, "SASL mechanisms offered.")
-                    .perBroker(),
+            SASL_ENABLED_MECHANISMS,
             password("sasl.jaas.config", MEDIUM, "JAAS login entry; set it per listener and mechanism.")
                     .perBroker(),
             string("sasl.kerberos.kinit.cmd", "/usr/bin/kinit", MEDIUM, "Path of the kinit command.")
@@ -31,12 +45,7 @@ final class SaslConfigs {
                             MEDIUM,
                             "Pause between Kerberos logins, milliseconds.")
                     .perBroker(),
-            list(
-                            "sasl.kerberos.principal.to.local.rules",
-                            List.of("DEFAULT"),
-                            MEDIUM,
-                            "Rules from Kerberos principals to short names.")
-                    .perBroker(),
+            SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES,
             string("sasl.kerberos.service.name", null, MEDIUM, "Kerberos service name of the brokers.")
                     .perBroker(),
             float64("sasl.kerberos.ticket.renew.jitter", 0.05, MEDIUM, "Random part of the time of renewal, 0 to 1.")
@@ -86,8 +95,7 @@ final class SaslConfigs {
                     "Longest pause between attempts to log in, milliseconds."),
             int64("sasl.login.retry.backoff.ms", 100L, LOW, "First pause between attempts to log in, milliseconds."),
             string("sasl.mechanism.controller.protocol", "GSSAPI", HIGH, "KRaft: SASL mechanism towards controllers."),
-            string("sasl.mechanism.inter.broker.protocol", "GSSAPI", MEDIUM, "SASL mechanism between brokers.")
-                    .perBroker(),
+            SASL_MECHANISM_INTER_BROKER_PROTOCOL,
             int32("sasl.oauthbearer.clock.skew.seconds", 30, LOW, "Difference of clocks tolerated in tokens, seconds."),
             list("sasl.oauthbearer.expected.audience", null, LOW, "Audiences a token may be for."),
             string("sasl.oauthbearer.expected.issuer", null, LOW, "Issuer a token must be from."),
@@ -115,11 +123,7 @@ final class SaslConfigs {
                     null,
                     MEDIUM,
                     "Class of the server's SASL callbacks; set it per listener and mechanism."),
-            int32(
-                    "sasl.server.max.receive.size",
-                    524_288,
-                    MEDIUM,
-                    "Largest SASL message before authentication, bytes."));
+            SASL_SERVER_MAX_RECEIVE_SIZE);
 
     private SaslConfigs() {}
 }

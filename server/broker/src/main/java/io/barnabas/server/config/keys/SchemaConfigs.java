@@ -40,8 +40,8 @@ public final class SchemaConfigs {
 
     private SchemaConfigs() {}
 
-    private static List<ConfigKey> brokerKeys() {
-        List<ConfigKey> keys = new ArrayList<>(List.of(
+    private static List<ConfigKey<?>> brokerKeys() {
+        List<ConfigKey<?>> keys = new ArrayList<>(List.of(
                 list(
                         URL,
                         List.of(),
@@ -54,8 +54,8 @@ public final class SchemaConfigs {
                                 "Place of the user name and password for the schema registry: URL or USER_INFO.")
                         .oneOf("URL", "USER_INFO"),
                 password(USER_INFO, MEDIUM, "User name and password for the schema registry: user:password.")));
-        for (ConfigKey key : TlsKeys.ofClients()) {
-            keys.add(new ConfigKey(
+        for (ConfigKey<?> key : TlsKeys.ofClients()) {
+            keys.add(new ConfigKey<>(
                     PREFIX + key.name(),
                     key.type(),
                     key.defaultValue(),

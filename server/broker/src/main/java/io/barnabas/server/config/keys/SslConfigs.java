@@ -12,19 +12,30 @@ import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
 /** TLS. */
-final class SslConfigs {
-    static final List<ConfigKey> KEYS = List.of(
-            bool("ssl.allow.dn.changes", false, LOW, "Allow a renewed certificate to have another distinguished name."),
-            bool("ssl.allow.san.changes", false, LOW, "Allow a renewed certificate to have other alternative names."),
+public final class SslConfigs {
+    public static final ConfigKey<Boolean> SSL_ALLOW_DN_CHANGES =
+            bool("ssl.allow.dn.changes", false, LOW, "Allow a renewed certificate to have another distinguished name.");
+    public static final ConfigKey<Boolean> SSL_ALLOW_SAN_CHANGES =
+            bool("ssl.allow.san.changes", false, LOW, "Allow a renewed certificate to have other alternative names.");
+    public static final ConfigKey<String> SSL_CLIENT_AUTH = string(
+                    "ssl.client.auth",
+                    "none",
+                    MEDIUM,
+                    "Whether clients must show a certificate: required, requested or none.")
+            .oneOf("required", "requested", "none")
+            .perBroker();
+    public static final ConfigKey<String> SSL_PRINCIPAL_MAPPING_RULES = string(
+            "ssl.principal.mapping.rules",
+            "DEFAULT",
+            LOW,
+            "Rules from a certificate's distinguished name to a short name.");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
+            SSL_ALLOW_DN_CHANGES,
+            SSL_ALLOW_SAN_CHANGES,
             list("ssl.cipher.suites", List.of(), MEDIUM, "Cipher suites; empty is the JVM's choice.")
                     .perBroker(),
-            string(
-                            "ssl.client.auth",
-                            "none",
-                            MEDIUM,
-                            "Whether clients must show a certificate: required, requested or none.")
-                    .oneOf("required", "requested", "none")
-                    .perBroker(),
+            SSL_CLIENT_AUTH,
             list("ssl.enabled.protocols", List.of("TLSv1.2", "TLSv1.3"), MEDIUM, "Versions of TLS offered.")
                     .perBroker(),
             string(
@@ -47,11 +58,7 @@ final class SslConfigs {
                     .perBroker(),
             string("ssl.keystore.type", "JKS", MEDIUM, "Form of the key store: JKS, PKCS12 or PEM.")
                     .perBroker(),
-            string(
-                    "ssl.principal.mapping.rules",
-                    "DEFAULT",
-                    LOW,
-                    "Rules from a certificate's distinguished name to a short name."),
+            SSL_PRINCIPAL_MAPPING_RULES,
             string("ssl.protocol", "TLSv1.3", MEDIUM, "Version of TLS preferred.")
                     .perBroker(),
             string("ssl.provider", null, MEDIUM, "Security provider for TLS; unset is the JVM's.")

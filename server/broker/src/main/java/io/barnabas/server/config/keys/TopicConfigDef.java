@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** All settings that a topic can override. */
 public final class TopicConfigDef {
-    private static final List<ConfigKey> KEYS = List.of(
+    private static final List<ConfigKey<?>> KEYS = List.of(
             list("cleanup.policy", List.of("delete"), MEDIUM, "What happens to old segments: delete, compact, or both.")
                     .eachOneOf("compact", "delete"),
             int32(

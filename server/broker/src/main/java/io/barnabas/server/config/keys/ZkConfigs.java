@@ -13,22 +13,35 @@ import io.barnabas.common.config.ConfigKey;
 import java.util.List;
 
 /** The connection to ZooKeeper. */
-final class ZkConfigs {
-    static final List<ConfigKey> KEYS = List.of(
+public final class ZkConfigs {
+    public static final ConfigKey<String> ZOOKEEPER_CONNECT =
+            string("zookeeper.connect", null, HIGH, "ZooKeeper's servers, host:port,host:port/chroot.");
+    public static final ConfigKey<Integer> ZOOKEEPER_CONNECTION_TIMEOUT_MS = int32(
+            "zookeeper.connection.timeout.ms",
+            null,
+            HIGH,
+            "Longest wait for ZooKeeper at the start, milliseconds; unset is the session time-out.");
+    public static final ConfigKey<Boolean> ZOOKEEPER_METADATA_MIGRATION_ENABLE =
+            bool("zookeeper.metadata.migration.enable", false, HIGH, "Take part in a migration to KRaft.");
+    public static final ConfigKey<Integer> ZOOKEEPER_SESSION_TIMEOUT_MS = int32(
+            "zookeeper.session.timeout.ms",
+            18_000,
+            HIGH,
+            "A broker silent for this long loses its ZooKeeper session, milliseconds.");
+    public static final ConfigKey<Boolean> ZOOKEEPER_SET_ACL =
+            bool("zookeeper.set.acl", false, HIGH, "Create znodes that only the brokers may change.");
+
+    static final List<ConfigKey<?>> KEYS = List.of(
             string(
                     "zookeeper.clientCnxnSocket",
                     null,
                     MEDIUM,
                     "Socket class of the ZooKeeper client; Netty's is needed for TLS."),
-            string("zookeeper.connect", null, HIGH, "ZooKeeper's servers, host:port,host:port/chroot."),
-            int32(
-                    "zookeeper.connection.timeout.ms",
-                    null,
-                    HIGH,
-                    "Longest wait for ZooKeeper at the start, milliseconds; unset is the session time-out."),
+            ZOOKEEPER_CONNECT,
+            ZOOKEEPER_CONNECTION_TIMEOUT_MS,
             int32("zookeeper.max.in.flight.requests", 10, HIGH, "Requests sent to ZooKeeper ahead of their answers.")
                     .atLeast(1),
-            bool("zookeeper.metadata.migration.enable", false, HIGH, "Take part in a migration to KRaft."),
+            ZOOKEEPER_METADATA_MIGRATION_ENABLE,
             int32(
                             "zookeeper.metadata.migration.min.batch.size",
                             200,
@@ -36,12 +49,8 @@ final class ZkConfigs {
                             "Records gathered in one batch of that migration.")
                     .atLeast(1)
                     .hidden(),
-            int32(
-                    "zookeeper.session.timeout.ms",
-                    18_000,
-                    HIGH,
-                    "A broker silent for this long loses its ZooKeeper session, milliseconds."),
-            bool("zookeeper.set.acl", false, HIGH, "Create znodes that only the brokers may change."),
+            ZOOKEEPER_SESSION_TIMEOUT_MS,
+            ZOOKEEPER_SET_ACL,
             list("zookeeper.ssl.cipher.suites", null, LOW, "Cipher suites towards ZooKeeper."),
             bool("zookeeper.ssl.client.enable", false, MEDIUM, "Use TLS towards ZooKeeper."),
             bool("zookeeper.ssl.crl.enable", false, LOW, "Check certificates of ZooKeeper against revocation lists."),

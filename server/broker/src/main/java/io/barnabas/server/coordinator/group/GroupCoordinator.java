@@ -14,6 +14,8 @@ import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.GroupConfigs;
+import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
@@ -64,10 +66,10 @@ public final class GroupCoordinator {
         this.threads = threads;
         ShardSettings<GroupCoordinatorShard> settings = new ShardSettings<>(
                 new GroupLoadReporter(brokerId),
-                Compression.of(CompressionType.forId(config.getInt("offsets.topic.compression.codec"))),
-                config.getShort("offsets.commit.required.acks"),
-                config.getInt("offsets.commit.timeout.ms"),
-                config.getInt("offsets.load.buffer.size"),
+                Compression.of(CompressionType.forId(config.get(OffsetsConfigs.OFFSETS_TOPIC_COMPRESSION_CODEC))),
+                config.get(OffsetsConfigs.OFFSETS_COMMIT_REQUIRED_ACKS),
+                config.get(OffsetsConfigs.OFFSETS_COMMIT_TIMEOUT_MS),
+                config.get(OffsetsConfigs.OFFSETS_LOAD_BUFFER_SIZE),
                 GroupMetrics.meters(metrics));
         GroupConfig groupConfig = groupConfig(brokerId, config);
         this.shards = new CoordinatorShards<>(
@@ -87,19 +89,19 @@ public final class GroupCoordinator {
     static GroupConfig groupConfig(int brokerId, KafkaConfig config) {
         return new GroupConfig(
                 brokerId,
-                config.getInt("group.min.session.timeout.ms"),
-                config.getInt("group.max.session.timeout.ms"),
-                config.getInt("group.initial.rebalance.delay.ms"),
-                config.getInt("group.max.size"),
-                TimeUnit.MINUTES.toMillis(config.getInt("offsets.retention.minutes")),
-                config.getInt("offset.metadata.max.bytes"));
+                config.get(GroupConfigs.GROUP_MIN_SESSION_TIMEOUT_MS),
+                config.get(GroupConfigs.GROUP_MAX_SESSION_TIMEOUT_MS),
+                config.get(GroupConfigs.GROUP_INITIAL_REBALANCE_DELAY_MS),
+                config.get(GroupConfigs.GROUP_MAX_SIZE),
+                TimeUnit.MINUTES.toMillis(config.get(OffsetsConfigs.OFFSETS_RETENTION_MINUTES)),
+                config.get(OffsetsConfigs.OFFSET_METADATA_MAX_BYTES));
     }
 
     /** Follows the replica manager's partitions, and starts to expire offsets. */
     public void start(ReplicaManager replicaManager) {
         replicaManager.addPartitionListener(InternalTopics.GROUP_METADATA, shards);
         replicaManager.addTopicDeletionListener(this::onTopicDeleted);
-        long intervalMs = config.getLong("offsets.retention.check.interval.ms");
+        long intervalMs = config.get(OffsetsConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS);
         threads.loader().scheduleWithFixedDelay(this::expireOffsets, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
@@ -107,7 +109,7 @@ public final class GroupCoordinator {
     public int partitionFor(String groupId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.GROUP_METADATA);
         int partitions = topic == null
-                ? config.getInt("offsets.topic.num.partitions")
+                ? config.get(OffsetsConfigs.OFFSETS_TOPIC_NUM_PARTITIONS)
                 : topic.partitions().size();
         return GroupPartitioner.partitionFor(groupId, partitions);
     }

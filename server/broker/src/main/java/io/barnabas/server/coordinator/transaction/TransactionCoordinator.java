@@ -2,6 +2,7 @@ package io.barnabas.server.coordinator.transaction;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
@@ -18,6 +19,8 @@ import io.barnabas.coordinator.transaction.TransactionMarkers;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.server.coordinator.runtime.ShardMeters;
@@ -78,7 +81,9 @@ public final class TransactionCoordinator {
         this.sender = sender;
         sender.register(metrics);
         TransactionConfig transactionConfig = new TransactionConfig(
-                brokerId, config.getInt("transaction.max.timeout.ms"), config.getInt("transactional.id.expiration.ms"));
+                brokerId,
+                config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
+                config.get(TransactionConfigs.TRANSACTIONAL_ID_EXPIRATION_MS));
         this.shards = new CoordinatorShards<>(
                 (partition, epoch, timer) -> new TransactionShard(
                         transactionConfig, partition, epoch, timer, markersOf(partition.partition())),
@@ -87,8 +92,8 @@ public final class TransactionCoordinator {
                         new TransactionLoadReporter<>(brokerId, TransactionShard::size),
                         Compression.of(CompressionType.NONE),
                         ACKS_ALL,
-                        config.getInt("request.timeout.ms"),
-                        config.getInt("transaction.state.log.load.buffer.size"),
+                        config.get(ServerConfigs.REQUEST_TIMEOUT_MS),
+                        config.get(TransactionConfigs.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE),
                         ShardMeters.register(metrics, "transaction-coordinator-metrics", Map.of(), records -> {})),
                 threads);
     }
@@ -103,13 +108,13 @@ public final class TransactionCoordinator {
     /** Follows the replica manager's partitions, and starts to abort transactions that exceed their timeout. */
     public void start(ReplicaManager replicaManager) {
         replicaManager.addPartitionListener(InternalTopics.TRANSACTION_STATE, shards);
-        every("transaction.abort.timed.out.transaction.cleanup.interval.ms", this::abortTimedOut);
-        every("transaction.remove.expired.transaction.cleanup.interval.ms", this::expire);
+        every(TransactionConfigs.TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS, this::abortTimedOut);
+        every(TransactionConfigs.TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS, this::expire);
         LOG.info("{}Startup complete.", prefix);
     }
 
-    private void every(String intervalKey, Runnable job) {
-        long intervalMs = config.getInt(intervalKey);
+    private void every(ConfigKey<Integer> intervalKey, Runnable job) {
+        long intervalMs = config.get(intervalKey);
         threads.loader().scheduleWithFixedDelay(job, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
@@ -151,7 +156,7 @@ public final class TransactionCoordinator {
     public int partitionFor(String transactionalId) {
         TopicImage topic = metadataCache.image().topic(InternalTopics.TRANSACTION_STATE);
         int partitions = topic == null
-                ? config.getInt("transaction.state.log.num.partitions")
+                ? config.get(TransactionConfigs.TRANSACTION_STATE_LOG_NUM_PARTITIONS)
                 : topic.partitions().size();
         return GroupPartitioner.partitionFor(transactionalId, partitions);
     }

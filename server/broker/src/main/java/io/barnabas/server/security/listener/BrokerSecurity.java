@@ -10,6 +10,9 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
 import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.config.TlsChangeRules;
+import io.barnabas.server.config.keys.SaslConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.config.keys.SslConfigs;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
@@ -158,20 +161,20 @@ public final class BrokerSecurity {
                 protocol,
                 protocol.usesTls() ? TlsContext.forServer(serverTls(settings, protocol)) : null,
                 protocol == SecurityProtocol.SSL
-                        ? new CertificateNames((String) settings.value("ssl.principal.mapping.rules"))
+                        ? new CertificateNames(settings.get(SslConfigs.SSL_PRINCIPAL_MAPPING_RULES))
                         : UnaryOperator.identity(),
                 protocol.usesSasl()
                         ? new SaslServerFactory(settings, new BrokerLogins(config, listener.name()), accounts).create()
                         : null,
                 new LoginLimits(
-                        (Integer) settings.value("sasl.server.max.receive.size"),
-                        config.getInt("connection.failed.authentication.delay.ms")));
+                        settings.get(SaslConfigs.SASL_SERVER_MAX_RECEIVE_SIZE),
+                        config.get(SecurityConfigs.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS)));
     }
 
     /** Clients of SASL_SSL need no certificate unless their own listener asks for it. */
     private static TlsConfig serverTls(ListenerSettings settings, SecurityProtocol protocol) {
         TlsConfig tls = TlsConfig.of(settings.tls());
-        return protocol == SecurityProtocol.SASL_SSL && !settings.isOwn("ssl.client.auth")
+        return protocol == SecurityProtocol.SASL_SSL && !settings.isOwn(SslConfigs.SSL_CLIENT_AUTH)
                 ? tls.withClientAuth(ClientAuth.NONE)
                 : tls;
     }
@@ -196,7 +199,7 @@ public final class BrokerSecurity {
                         : null,
                 protocol.usesSasl()
                         ? new BrokerLogins(config, listener)
-                                .toOtherBrokers(config.getString("sasl.mechanism.inter.broker.protocol"))
+                                .toOtherBrokers(config.get(SaslConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL))
                         : null);
     }
 }

@@ -11,6 +11,8 @@ import io.barnabas.common.security.scram.ScramServer;
 import io.barnabas.common.security.scram.ScramServer.Account;
 import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.SaslConfigs;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.security.kerberos.GssapiServers;
 import io.barnabas.server.security.kerberos.KerberosNames;
 import io.barnabas.server.security.oauth.OAuthBearerServer;
@@ -51,8 +53,8 @@ public final class SaslServerFactory {
     /** @throws ConfigException if a mechanism is not supported or lacks a setting */
     public SaslServers create() {
         Map<String, Mechanism> mechanisms = new HashMap<>();
-        for (Object name : (List<?>) settings.value("sasl.enabled.mechanisms")) {
-            mechanisms.put((String) name, mechanism((String) name));
+        for (String name : settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS)) {
+            mechanisms.put(name, mechanism(name));
         }
         return new SaslServers(mechanisms);
     }
@@ -74,7 +76,8 @@ public final class SaslServerFactory {
     }
 
     private Mechanism mechanism(String name, Factory factory, boolean canBlock, UnaryOperator<String> shortName) {
-        return new Mechanism(factory, canBlock, (Long) settings.value(name, "connections.max.reauth.ms"), shortName);
+        return new Mechanism(
+                factory, canBlock, settings.get(name, SecurityConfigs.CONNECTIONS_MAX_REAUTH_MS), shortName);
     }
 
     private Mechanism plain() {
@@ -97,9 +100,8 @@ public final class SaslServerFactory {
     private Mechanism gssapi() {
         try {
             GssapiServers servers = new GssapiServers(KerberosSubjects.login(logins.required("GSSAPI")));
-            List<?> rules = (List<?>) settings.value("sasl.kerberos.principal.to.local.rules");
-            KerberosNames names =
-                    new KerberosNames(rules.stream().map(String::valueOf).toList(), GssapiServers.defaultRealm());
+            List<String> rules = settings.get(SaslConfigs.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES);
+            KerberosNames names = new KerberosNames(rules, GssapiServers.defaultRealm());
             return mechanism("GSSAPI", servers::newServer, true, names);
         } catch (LoginException e) {
             throw new ConfigException("The broker's Kerberos login failed: " + e.getMessage()

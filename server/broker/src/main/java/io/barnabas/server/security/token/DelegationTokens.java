@@ -10,6 +10,7 @@ import io.barnabas.common.security.scram.ScramServer;
 import io.barnabas.coordination.DelegationTokenStore;
 import io.barnabas.metadata.DelegationToken;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.Collection;
 import java.util.List;
@@ -58,14 +59,14 @@ public final class DelegationTokens {
             long storeTimeoutMs) {
         /** Empty if the broker has no key, which disables delegation tokens. */
         public static Optional<Settings> of(KafkaConfig config) {
-            return config.getPassword("delegation.token.secret.key")
-                    .or(() -> config.getPassword("delegation.token.master.key"))
+            return Optional.ofNullable(config.get(SecurityConfigs.DELEGATION_TOKEN_SECRET_KEY))
+                    .or(() -> Optional.ofNullable(config.get(SecurityConfigs.DELEGATION_TOKEN_MASTER_KEY)))
                     .filter(key -> !key.value().isEmpty())
                     .map(key -> new Settings(
                             key,
-                            config.getLong("delegation.token.max.lifetime.ms"),
-                            config.getLong("delegation.token.expiry.time.ms"),
-                            config.getLong("delegation.token.expiry.check.interval.ms"),
+                            config.get(SecurityConfigs.DELEGATION_TOKEN_MAX_LIFETIME_MS),
+                            config.get(SecurityConfigs.DELEGATION_TOKEN_EXPIRY_TIME_MS),
+                            config.get(SecurityConfigs.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS),
                             config.zooKeeper().sessionTimeoutMs()));
         }
     }

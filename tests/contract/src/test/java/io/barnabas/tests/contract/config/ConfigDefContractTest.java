@@ -120,7 +120,7 @@ class ConfigDefContractTest {
         assertEquals(describe(ApacheConfigs.BROKER), describe(BrokerConfigDef.DEF));
         Set<String> changeable = new TreeSet<>();
         Set<String> perBroker = new TreeSet<>();
-        for (ConfigKey key : BrokerConfigDef.DEF.keys().values()) {
+        for (ConfigKey<?> key : BrokerConfigDef.DEF.keys().values()) {
             if (key.dynamicMode() != DynamicMode.READ_ONLY) {
                 changeable.add(key.name());
             }
@@ -135,7 +135,7 @@ class ConfigDefContractTest {
     @Test
     void shouldAddOnlyKeysThatApacheKafkaIgnores() {
         Map<String, String> settings = new TreeMap<>(Map.of("zookeeper.connect", "localhost:2181"));
-        for (ConfigKey key : BarnabasConfigs.DEF.keys().values()) {
+        for (ConfigKey<?> key : BarnabasConfigs.DEF.keys().values()) {
             assertTrue(key.name().startsWith("barnabas."), key.name());
             assertTrue(!ApacheConfigs.BROKER.names().contains(key.name()), key.name());
             settings.put(key.name(), key.type().format(key.defaultValue()));
@@ -156,7 +156,7 @@ class ConfigDefContractTest {
 
     @Test
     void shouldDescribeEveryKeyInItsOwnWords() {
-        for (ConfigKey key : BrokerConfigDef.DEF.keys().values()) {
+        for (ConfigKey<?> key : BrokerConfigDef.DEF.keys().values()) {
             String theirs = ApacheConfigs.BROKER.configKeys().get(key.name()).documentation;
             assertTrue(key.doc().length() > 10 && key.doc().endsWith("."), key.name());
             assertTrue(!key.doc().equals(theirs), key.name());
@@ -212,7 +212,7 @@ class ConfigDefContractTest {
 
     private static void compare(
             org.apache.kafka.common.config.ConfigDef theirs, ConfigDef ours, String word, List<String> differences) {
-        for (ConfigKey key : ours.keys().values()) {
+        for (ConfigKey<?> key : ours.keys().values()) {
             // Apache loads classes, but we keep only their names. We also validate voters less strictly.
             if (key.type() == ConfigType.CLASS || key.name().startsWith("controller.quorum.")) {
                 continue;
@@ -225,7 +225,7 @@ class ConfigDefContractTest {
         }
     }
 
-    private static Object parse(ConfigKey key, String word) {
+    private static Object parse(ConfigKey<?> key, String word) {
         try {
             Object value = key.parse(word);
             return value instanceof Password password ? password.value() : value;
