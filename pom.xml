@@ -729,6 +729,42 @@
           <name>!quickstart</name>
         </property>
       </activation>
+      <properties>
+        <!-- All default checks of Error Prone run, except these. -Werror makes their warnings errors. -->
+        <errorprone>
+          -Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*
+          <!-- They ask for annotations of Error Prone, which the code does not use. -->
+          -Xep:AnnotateFormatMethod:OFF -Xep:DoNotCallSuggester:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF
+          <!-- Matters of style, in which ours differs from Google's. -->
+          -Xep:BadImport:OFF -Xep:InlineFormatString:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF
+          -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF -Xep:UnnecessaryLambda:OFF
+          -Xep:AddressSelection:OFF <!-- Tests connect to 127.0.0.1, which is one address. -->
+          -Xep:ArrayRecordComponent:OFF <!-- Records carry bytes and replica lists without copying them. -->
+          -Xep:EnumOrdinal:OFF <!-- Ordinals index arrays. -->
+          -Xep:FutureReturnValueIgnored:OFF <!-- It reports every timer, write to a channel and final whenComplete. -->
+          -Xep:JavaLangClash:OFF <!-- Record is Kafka's name. -->
+          -Xep:JavaUtilDate:OFF <!-- Connect, JMX and certificates use Date. -->
+          -Xep:LongDoubleConversion:OFF <!-- Metrics and quotas are doubles. -->
+          -Xep:NonAtomicVolatileUpdate:OFF <!-- Many volatile fields have one writer. -->
+          -Xep:OverrideThrowableToString:OFF <!-- Some exceptions hide their class from users. -->
+          -Xep:ReferenceEquality:OFF <!-- Comparing snapshots by identity is how the code notices a change. -->
+          -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF <!-- Tests fail with AssertionError. -->
+          -Xep:StringSplitter:OFF <!-- It asks for Guava. -->
+          -Xep:SystemConsoleNull:OFF <!-- Its fix needs JDK 22. -->
+          -Xep:TypeParameterUnusedInFormals:OFF <!-- The request decides the class of a response. -->
+          <!-- These only cost time: they check the use of annotations and libraries that the code does not have. -->
+          -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF
+          -Xep:ExpensiveLenientFormatString:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:FloggerArgumentToString:OFF
+          -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:InlineMeInliner:OFF
+          -Xep:JUnit3TestNotRun:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF
+          -Xep:LenientFormatStringValidation:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF
+          -Xep:MissingTestCall:OFF -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RestrictedApi:OFF
+          -Xep:RxReturnValueIgnored:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
+          -Xep:TypeEquals:OFF
+          <!-- Among the slowest checks, and they find no bugs. -->
+          -Xep:AlmostJavadoc:OFF -Xep:NonApiType:OFF -Xep:NotJavadoc:OFF -Xep:ParameterName:OFF -Xep:SameNameButDifferent:OFF
+        </errorprone>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -755,7 +791,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableAllWarnings -Xep:AlreadyChecked:ERROR -Xep:DefaultCharset:ERROR -Xep:InvalidInlineTag:ERROR -Xep:InvalidLink:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:UnrecognisedJavadocTag:ERROR -Xep:UnusedVariable:ERROR</arg>
+                  <arg>${errorprone}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -60,7 +60,6 @@ final class MisspeltTopic {
                 return meant(topic, BootstrapServers.parse(server.trim(), -1), settings);
             } catch (IOException | RuntimeException e) {
                 // The command's own client reports what is wrong with this server.
-                continue;
             }
         }
         return null;

@@ -19,7 +19,7 @@ public record Backoff(long initialMs, long maxMs) {
     public long afterFailures(int failures, long chance) {
         long doubled = initialMs << Math.min(failures - 1, 20);
         long bounded = Math.min(doubled, Math.max(initialMs, maxMs));
-        long percent = Math.floorMod(chance, 2 * JITTER_PERCENT + 1) - JITTER_PERCENT;
+        long percent = (long) Math.floorMod(chance, 2 * JITTER_PERCENT + 1) - JITTER_PERCENT;
         return Math.max(0, bounded + bounded * percent / 100);
     }
 }

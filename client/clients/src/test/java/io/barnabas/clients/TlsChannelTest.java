@@ -89,7 +89,8 @@ class TlsChannelTest {
     private void shakeHands() throws IOException {
         boolean done = false;
         while (!done) {
-            done = client.handshake() & server.handshake();
+            done = client.handshake();
+            done &= server.handshake();
         }
     }
 

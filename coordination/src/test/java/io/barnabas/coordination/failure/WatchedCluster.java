@@ -34,7 +34,7 @@ final class WatchedCluster {
     private static final FailureDetectionConfig CONFIG = new FailureDetectionConfig(true, 3, 50, "INTERNAL");
 
     final Timeline timeline = new Timeline();
-    private final InMemoryMetadataServer server = new InMemoryMetadataServer(timeline.loop()::execute, timeline::nowMs);
+    private final InMemoryMetadataServer server = new InMemoryMetadataServer(timeline.loop(), timeline::nowMs);
     private final InMemoryMetadataStore operator = server.connect();
     private final Map<Integer, Member> members = new TreeMap<>();
     private final Set<Integer> listening = new HashSet<>();

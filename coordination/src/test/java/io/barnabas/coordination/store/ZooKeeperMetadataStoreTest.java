@@ -155,7 +155,6 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
                 accepted.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
             } catch (IOException e) {
                 // The socket is closed when the test ends; the loop sees it.
-                continue;
             }
         }
     }
@@ -189,7 +188,7 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
             server.stop();
             // The timeout must really pass: nothing else can be waited for.
             assertThrows(TimeoutException.class, () -> store.exists("/registration", null)
-                    .get(2 * timeoutMs, TimeUnit.MILLISECONDS));
+                    .get(2L * timeoutMs, TimeUnit.MILLISECONDS));
             server.restart();
 
             assertEquals(

@@ -20,7 +20,7 @@ class InSyncSetModelTest {
     private static final long LAG = 100;
     private static final List<Integer> REPLICAS = List.of(0, 1, 2);
 
-    private final class Run {
+    private static final class Run {
         private final Random random;
         private final InMemoryLog log = new InMemoryLog();
         private final Set<Integer> alive = new HashSet<>(REPLICAS);

@@ -8,6 +8,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.tools.admin.AdminTool.Hashed;
 import java.io.PrintStream;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,7 +151,7 @@ final class ReplicaVerifier {
     }
 
     private void print(String line) {
-        out.println(TIME.format(LocalDateTime.now()) + ": " + line);
+        out.println(TIME.format(LocalDateTime.now(ZoneId.systemDefault())) + ": " + line);
         out.flush();
     }
 }

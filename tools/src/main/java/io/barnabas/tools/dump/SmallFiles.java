@@ -91,7 +91,7 @@ final class SmallFiles {
         }
         long stored = bytes.getInt(2) & 0xffffffffL;
         CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), SNAPSHOT_CRC_FROM, bytes.limit() - SNAPSHOT_CRC_FROM);
+        crc.update(bytes.slice(SNAPSHOT_CRC_FROM, bytes.limit() - SNAPSHOT_CRC_FROM));
         return stored == crc.getValue()
                 ? null
                 : "Snapshot is corrupt (CRC is no longer valid). Stored crc: " + stored + ". Computed crc: "

@@ -135,8 +135,8 @@ public final class StreamsResetter extends AdminTool {
         if (!intermediate.isEmpty()) {
             out.println("Seek-to-end for intermediate topics " + intermediate);
         }
-        boolean complete = reportMissing("input", "Topic: ", input, topics)
-                & reportMissing("intermediate", "Topic:", intermediate, topics);
+        boolean complete = reportMissing("input", "Topic: ", input, topics);
+        complete &= reportMissing("intermediate", "Topic:", intermediate, topics);
         input.retainAll(topics);
         intermediate.retainAll(topics);
         Map<TopicPartition, Long> offsets = new HashMap<>();

@@ -64,7 +64,6 @@ final class UsersBroker implements AutoCloseable {
                 }
             } catch (IOException e) {
                 // The client or the test has finished.
-                continue;
             }
         }
     }

@@ -51,12 +51,14 @@ class ConfigureContainerTest {
                 "log4j.appender.stdout=Console\nlog4j.appender.file=File\nlog4j.logger.kafka.controller=INFO, fileAppender\n");
     }
 
-    static Stream<Path> cases() throws IOException, URISyntaxException {
+    static List<Path> cases() throws IOException, URISyntaxException {
         Path any = Path.of(Objects.requireNonNull(ConfigureContainerTest.class.getResource("connect.txt"))
                 .toURI());
-        return Files.list(any.getParent())
-                .filter(file -> file.toString().endsWith(".txt"))
-                .sorted();
+        try (Stream<Path> files = Files.list(any.getParent())) {
+            return files.filter(file -> file.toString().endsWith(".txt"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     @ParameterizedTest

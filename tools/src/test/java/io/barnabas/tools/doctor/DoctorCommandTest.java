@@ -113,7 +113,7 @@ class DoctorCommandTest {
 
     @Test
     void shouldRecogniseTls() throws IOException {
-        assertEquals(1, run("--bootstrap-server", serverThatSays("\u0015\u0003\u0003\u0000\u0002\u0002\u0046")));
+        assertEquals(1, run("--bootstrap-server", serverThatSays("\u0015\u0003\u0003\u0000\u0002\u0002F")));
         assertSays("It speaks TLS");
     }
 

@@ -54,7 +54,6 @@ final class ScriptedBroker implements AutoCloseable {
                 talk(socket);
             } catch (IOException e) {
                 // The client has disconnected, or the test is over.
-                continue;
             }
         }
     }

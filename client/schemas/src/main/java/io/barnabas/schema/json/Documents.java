@@ -22,8 +22,8 @@ final class Documents {
             String address, JsonNode schema, JsonNode document, Draft draft, Map<String, JsonNode> anchors) {}
 
     private final Map<String, Resource> byAddress = new HashMap<>();
-    private final Map<JsonNode, Resource> owners = new IdentityHashMap<>();
-    private final Map<JsonNode, JsonNode> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Resource> owners = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, JsonNode> targets = new IdentityHashMap<>();
     private final Budget budget;
 
     /** @param referenced other documents by the name under which the schema refers to them */

@@ -46,7 +46,6 @@ record Part(Kind kind, JsonNode schema, Documents documents) {
         /** Keywords of several kinds, which count as {@code allOf}. */
         MIXED;
 
-        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
         private final List<String> keywords;
 
         Kind(String... keywords) {
@@ -150,7 +149,6 @@ record Part(Kind kind, JsonNode schema, Documents documents) {
 
     /** By identity: equal text can mean something else in another place, and comparing it takes long. */
     @Override
-    @SuppressWarnings("ReferenceEquality")
     public boolean equals(Object other) {
         return other instanceof Part part && kind == part.kind && schema == part.schema;
     }

@@ -37,7 +37,9 @@ final class DescriptorForm {
                         && !field.hasOneofIndex()) {
                     field.setProto3Optional(true);
                 }
-                field.setLabel(field.getLabel());
+                if (!field.hasLabel()) {
+                    field.setLabel(Label.LABEL_OPTIONAL);
+                }
                 options.values("json_name").forEach(name -> field.setJsonName(name.content()));
                 options.values("default")
                         .forEach(value -> field.setDefaultValue(encodeDefault(field.getType(), value)));

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Counts what queries in this process could not read. A Flink cluster has the same numbers as metrics of the source. Thread-safe.
  */
 public final class SkippedRecords {
-    private static final Map<String, Skipped> TOPICS = new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<String, Skipped> TOPICS = new ConcurrentHashMap<>();
 
     /**
      * What could not be read of one topic.

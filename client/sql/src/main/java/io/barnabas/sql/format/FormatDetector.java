@@ -85,7 +85,6 @@ public final class FormatDetector {
                 objects.add(JsonReader.parse(value));
             } catch (IOException e) {
                 // The query will skip it, too.
-                continue;
             }
         }
         return objects;

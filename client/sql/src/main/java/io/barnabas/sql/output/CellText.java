@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
 
 /** The text of a value in a table. */
 final class CellText {
@@ -32,7 +33,8 @@ final class CellText {
 
     private static String time(LocalDateTime time) {
         // 0, 3, 6 or 9 digits after the point.
-        return SECONDS.format(time) + String.format(".%09d", time.getNano()).replaceFirst("\\.?(000)+$", "");
+        return SECONDS.format(time)
+                + String.format(".%09d", time.get(ChronoField.NANO_OF_SECOND)).replaceFirst("\\.?(000)+$", "");
     }
 
     /** Escapes control characters, because records are untrusted input and could change the terminal. */

@@ -45,7 +45,7 @@ public final class NetworkMetrics {
     private final IdleTime idleTime;
     private final Map<String, ListenerMetrics> listeners = new ConcurrentHashMap<>();
     private final List<Processor> processors = new ArrayList<>();
-    private final Map<EventExecutor, Processor> byLoop = new IdentityHashMap<>();
+    private final IdentityHashMap<EventExecutor, Processor> byLoop = new IdentityHashMap<>();
     /** Null until {@link #register}. */
     private Metrics registry;
 

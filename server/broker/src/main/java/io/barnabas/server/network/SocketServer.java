@@ -251,7 +251,7 @@ public final class SocketServer implements AutoCloseable {
     }
 
     private static Map<EventLoop, ConnectionSweeper> newSweepers(EventLoopGroup group, Time time, long intervalMs) {
-        Map<EventLoop, ConnectionSweeper> sweepers = new IdentityHashMap<>();
+        IdentityHashMap<EventLoop, ConnectionSweeper> sweepers = new IdentityHashMap<>();
         for (EventExecutor loop : group) {
             sweepers.put((EventLoop) loop, new ConnectionSweeper(time, intervalMs));
         }

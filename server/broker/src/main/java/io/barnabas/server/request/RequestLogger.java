@@ -8,6 +8,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestObserver;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /**
@@ -80,6 +81,6 @@ public final class RequestLogger implements RequestObserver {
     }
 
     private static double millis(long nanos) {
-        return Math.max(nanos, 0) / 1_000 / 1e3;
+        return TimeUnit.NANOSECONDS.toMicros(Math.max(nanos, 0)) / 1e3;
     }
 }

@@ -11,7 +11,6 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.security.Authorizer.Audit;
 import java.net.InetAddress;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +27,7 @@ public final class AuthorizerLogger {
     private static final int MAX_COUNTED = 10_000;
 
     private final boolean counts;
-    private final Map<Subject, Repetition> denied = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Subject, Repetition> denied = new ConcurrentHashMap<>();
 
     /** @param counts false to log every denial */
     public AuthorizerLogger(boolean counts) {

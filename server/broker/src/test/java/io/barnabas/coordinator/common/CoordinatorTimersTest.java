@@ -139,7 +139,7 @@ class CoordinatorTimersTest {
             String key = "t" + random.nextInt(30);
             int what = random.nextInt(10);
             if (what < 6) {
-                long delay = 1 + random.nextInt(200);
+                long delay = 1L + random.nextInt(200);
                 set(key, delay);
                 expected.put(key, nowMs + delay);
             } else if (what < 8) {

@@ -95,7 +95,7 @@ public final class ShardRunner {
             return;
         }
         if (!holdCommits) {
-            committedEnd = log.size() + result.records().size();
+            committedEnd = (long) log.size() + result.records().size();
         }
         shard.onHighWatermark(committedEnd);
         for (CoordinatorRecord record : result.records()) {

@@ -44,7 +44,7 @@ class TransactionModelTest {
         }
     }
 
-    private final class Run {
+    private static final class Run {
         final Random random;
         final TransactionWorld world = new TransactionWorld();
         final Map<TopicPartition, ModelPartition> partitions = new TreeMap<>();

@@ -135,7 +135,9 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     /** The newest record as it lies in the log. */
     byte[] lastValue() {
         ByteBuffer value = log.get(log.size() - 1).value();
-        return value == null ? null : Arrays.copyOfRange(value.array(), value.position(), value.limit());
+        return value == null
+                ? null
+                : ByteBuffer.allocate(value.remaining()).put(value.duplicate()).array();
     }
 
     /** The newest record, parsed as the loader does. */

@@ -172,7 +172,7 @@ class RealClientsTest {
             int expected = next.merge(record.key(), 1, Integer::sum) - 1;
             assertEquals(Integer.toString(expected), record.value());
         }
-        assertEquals(producers * perProducer, offset);
+        assertEquals(producers * (long) perProducer, offset);
     }
 
     @Test
@@ -207,7 +207,7 @@ class RealClientsTest {
         broker.cluster.create("times", 1);
         try (KafkaProducer<String, String> producer = producer()) {
             for (int i = 0; i < 10; i++) {
-                producer.send(new ProducerRecord<>("times", 0, 1_700_000_000_000L + i * 1000, "k", "v" + i))
+                producer.send(new ProducerRecord<>("times", 0, 1_700_000_000_000L + i * 1000L, "k", "v" + i))
                         .get();
             }
         }

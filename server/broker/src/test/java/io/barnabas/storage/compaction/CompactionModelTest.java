@@ -65,7 +65,7 @@ class CompactionModelTest {
         }
 
         private void append() {
-            long producer = 1 + random.nextInt(3);
+            long producer = 1L + random.nextInt(3);
             int kind = random.nextInt(10);
             if (kind < 3 && log.isOpen(producer)) {
                 end(producer, random.nextBoolean());
@@ -173,13 +173,12 @@ class CompactionModelTest {
                 if (batch.lastOffset() >= limit) {
                     break;
                 }
-                ahead.removeIf(txn -> {
-                    boolean met = txn.firstOffset() <= batch.lastOffset();
-                    if (met && txn.lastOffset() >= batch.baseOffset()) {
+                for (AbortedTxn txn : ahead) {
+                    if (txn.firstOffset() <= batch.lastOffset() && txn.lastOffset() >= batch.baseOffset()) {
                         inAborted.put(txn.producerId(), true);
                     }
-                    return met;
-                });
+                }
+                ahead.removeIf(txn -> txn.firstOffset() <= batch.lastOffset());
                 if (batch.isControlBatch()) {
                     inAborted.remove(batch.producerId());
                 } else if (!batch.isTransactional() || !inAborted.containsKey(batch.producerId())) {

@@ -57,7 +57,7 @@ class ApacheStorageTest {
         int sequence = 0;
         for (int i = 0; i < 300; i++) {
             int count = 1 + random.nextInt(5);
-            long timestamp = fixture.now + i * 5 - random.nextInt(30);
+            long timestamp = fixture.now + i * 5L - random.nextInt(30);
             boolean txn = i % 10 == 3;
             log.appendAsLeader(
                     LogFixture.producer(txn ? 1L : 2L, txn ? i / 10 : sequence, txn, txn ? 1 : count, timestamp),
@@ -238,14 +238,14 @@ class ApacheStorageTest {
         OffsetIndex theirs = new OffsetIndex(file.toFile(), 100L, 8000);
         List<OffsetPosition> expected = new ArrayList<>();
         for (int i = 1; i < 900; i++) {
-            theirs.append(100L + i * 3, i * 50);
-            expected.add(new OffsetPosition(100L + i * 3, i * 50));
+            theirs.append(100L + i * 3L, i * 50);
+            expected.add(new OffsetPosition(100L + i * 3L, i * 50));
         }
         theirs.close();
         Path times = root.resolve("00000000000000000100.timeindex");
         TimeIndex theirTimes = new TimeIndex(times.toFile(), 100L, 12000);
         for (int i = 1; i < 900; i++) {
-            theirTimes.maybeAppend(1000L + i, 100L + i * 3);
+            theirTimes.maybeAppend(1000L + i, 100L + i * 3L);
         }
         theirTimes.close();
         TransactionIndex theirTxns = new TransactionIndex(

@@ -292,7 +292,7 @@ class UnifiedLogTest {
         // Given
         UnifiedLog log = fixture.create(Map.of("segment.bytes", "1000", "index.interval.bytes", "100"));
         for (int i = 0; i < 60; i++) {
-            log.appendAsLeader(LogFixture.batch(1000L + i * 10, 2, 20), i / 20, AppendContext.CLIENT);
+            log.appendAsLeader(LogFixture.batch(1000L + i * 10L, 2, 20), i / 20, AppendContext.CLIENT);
         }
 
         // When
@@ -306,7 +306,7 @@ class UnifiedLogTest {
         assertEquals(new TimestampAndOffset(-1L, 120L, 2), log.offsetForTimestamp(-1L));
         assertEquals(new TimestampAndOffset(1591L, 119L, 2), log.offsetForTimestamp(-3L));
         for (int i = 0; i < 60; i++) {
-            assertEquals(2L * i, log.offsetForTimestamp(1000L + i * 10).offset());
+            assertEquals(2L * i, log.offsetForTimestamp(1000L + i * 10L).offset());
         }
         assertEquals(new EpochEndOffset(0, 40L), log.endOffsetForEpoch(0));
         assertEquals(new EpochEndOffset(2, 120L), log.endOffsetForEpoch(2));
@@ -499,7 +499,7 @@ class UnifiedLogTest {
         UnifiedLog log = fixture.create(Map.of("segment.bytes", "200"));
         for (int i = 0; i < 3; i++) {
             fixture.append(log, 1, 100);
-            log.logSegments().get(i).setLastModified(1000 * i);
+            log.logSegments().get(i).setLastModified(1000L * i);
         }
 
         // When / Then

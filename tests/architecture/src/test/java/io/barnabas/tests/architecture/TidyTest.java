@@ -127,7 +127,7 @@ class TidyTest {
             if (method.getParameters().size() > PARAMETERS && !method.getName().contentEquals("<init>")) {
                 found.add(where + " has " + method.getParameters().size() + " parameters, " + PARAMETERS + " at most");
             }
-            return super.visitMethod(method, nothing);
+            return super.visitMethod(method, null);
         }
     }
 

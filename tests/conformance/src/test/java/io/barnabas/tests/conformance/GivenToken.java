@@ -25,8 +25,8 @@ public final class GivenToken implements AuthenticateCallbackHandler {
     @Override
     public void handle(Callback[] callbacks) {
         for (Callback callback : callbacks) {
-            if (callback instanceof OAuthBearerTokenCallback) {
-                ((OAuthBearerTokenCallback) callback).token(new Token(token));
+            if (callback instanceof OAuthBearerTokenCallback tokenCallback) {
+                tokenCallback.token(new Token(token));
             }
         }
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Serializers and clients of the schema registry by other authors. {@code scripts/conformance} installs them. */
 class SchemaRegistryClientsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
     static Path work;

@@ -67,7 +67,7 @@ class GroupRecordsContractTest {
         @Override
         public long append(List<CoordinatorRecord> batch, long timestampMs) {
             records.addAll(batch);
-            return records.size() - batch.size();
+            return (long) records.size() - batch.size();
         }
 
         @Override

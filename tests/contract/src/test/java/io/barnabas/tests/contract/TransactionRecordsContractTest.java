@@ -73,7 +73,7 @@ class TransactionRecordsContractTest {
         @Override
         public long append(List<CoordinatorRecord> batch, long timestampMs) {
             records.addAll(batch);
-            return records.size() - batch.size();
+            return (long) records.size() - batch.size();
         }
 
         @Override

@@ -33,7 +33,7 @@ public final class Findings {
         Logger.getLogger("io.barnabas.server.security.sasl").setLevel(Level.DEBUG);
         Logger.getRootLogger().addAppender(new NullAppender() {
             @Override
-            public void doAppend(LoggingEvent event) {
+            public synchronized void doAppend(LoggingEvent event) {
                 Throwable cause = event.getThrowableInformation() == null
                         ? null
                         : event.getThrowableInformation().getThrowable();

@@ -61,7 +61,7 @@ class AdminToolsIT {
 
     @Test
     void shouldTellOffsets() {
-        assertEquals(EVENTS * CODECS.size(), offset("orders", 0, "latest") + offset("orders", 1, "-1"));
+        assertEquals(EVENTS * (long) CODECS.size(), offset("orders", 0, "latest") + offset("orders", 1, "-1"));
         says(cluster.tool("kafka-get-offsets.sh", "--topic", "orders", "--time", "99999999999999"), 0, List.of());
         RunningProcess misspelt = says(cluster.tool("kafka-get-offsets.sh", "--topic", "ordesr"), 1, List.of());
         assertEquals(

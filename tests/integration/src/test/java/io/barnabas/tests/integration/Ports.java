@@ -38,7 +38,7 @@ public final class Ports {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException e) {
-                continue; // in use
+                // The port is in use.
             }
         }
         throw new AssertionError("no port is free between " + (end - WIDTH) + " and " + end);

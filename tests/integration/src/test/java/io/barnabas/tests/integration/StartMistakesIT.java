@@ -80,7 +80,6 @@ class StartMistakesIT {
                             .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException e) {
                     // The peer disconnected, or the test closed the server. The loop condition handles both.
-                    continue;
                 }
             }
         });

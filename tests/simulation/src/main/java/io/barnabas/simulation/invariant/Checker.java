@@ -11,7 +11,6 @@ import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Checks the cluster after every event, finds the changes, and passes them to the invariants. */
 public final class Checker {
@@ -20,7 +19,7 @@ public final class Checker {
     private final List<Invariant> invariants;
     private final CommittedNeverChanges committedNeverChanges;
     private final CompactedKeepsTheNewest compacted;
-    private final Map<Partition, Seen> seen = new IdentityHashMap<>();
+    private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
 
     /** A replica as it was after the last event of its broker. */
     private static final class Seen {

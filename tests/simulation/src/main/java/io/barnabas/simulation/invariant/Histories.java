@@ -111,7 +111,7 @@ public final class Histories {
 
     /** Returns the end offsets of a broker's logs, for a comparison after a power loss. */
     public Map<PartitionHistory, Long> ends(SimBroker broker) {
-        Map<PartitionHistory, Long> ends = new IdentityHashMap<>();
+        IdentityHashMap<PartitionHistory, Long> ends = new IdentityHashMap<>();
         for (PartitionHistory history : partitions.values()) {
             LogFiles log = log(broker.id(), history);
             if (log != null) {

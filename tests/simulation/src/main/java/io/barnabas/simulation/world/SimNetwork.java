@@ -143,7 +143,7 @@ public final class SimNetwork {
 
     long latencyNs(int from, int to) {
         int factor = slowness.getOrDefault(key(from, to), 1);
-        long latency = BASE_LATENCY_NS + queue.random().nextInt(JITTER_NS);
+        long latency = (long) BASE_LATENCY_NS + queue.random().nextInt(JITTER_NS);
         if (queue.random().nextInt(SPIKE_ONE_IN) == 0) {
             latency += queue.random().nextInt(SPIKE_NS);
         }

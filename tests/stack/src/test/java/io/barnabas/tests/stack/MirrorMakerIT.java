@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** MirrorMaker 2 between a cluster of Apache's and one of ours. */
 @Tag("rolls")
 class MirrorMakerIT {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> EVENTS =
             IntStream.range(0, 10).mapToObj(i -> "event " + i).toList();
     private static final int COMMITTED = 6;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * instances are killed: every count comes out once, in order, none is skipped.
  */
 class StreamsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int PARTITIONS = 3;
     private static final int REPLICAS = 3;
     private static final int LINES_PER_STEP = 100;

@@ -7,7 +7,7 @@ import java.util.Map;
  * One login module of a JAAS section, with its options.
  *
  * @param loginModule the class name. Kafka's own modules are names of mechanisms for Barnabas, and are never loaded
- * @param controlFlag {@code required}, {@code requisite}, {@code sufficient} or {@code optional}
+ * @param controlFlag "required", "requisite", "sufficient" or "optional"
  */
 public record JaasEntry(String loginModule, String controlFlag, Map<String, String> options) {
     /** The options are copied. */

@@ -111,7 +111,6 @@ final class PemFile {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
             } catch (InvalidKeySpecException e) {
                 // A key of another algorithm.
-                continue;
             }
         }
         throw new InvalidKeySpecException("its private key is none of " + KEY_ALGORITHMS);

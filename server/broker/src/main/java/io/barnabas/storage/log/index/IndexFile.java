@@ -394,7 +394,7 @@ abstract class IndexFile {
                 oversized = true;
             }
             out.seek(position);
-            out.write(bytes.array(), bytes.position(), bytes.remaining());
+            out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
         written = count;
         return true;

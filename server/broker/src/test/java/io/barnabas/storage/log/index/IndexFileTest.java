@@ -53,7 +53,7 @@ class IndexFileTest {
                     tested.append(offset, position);
                     model.put(offset, position);
                 } else if (choice < 903 && !model.isEmpty()) {
-                    long cut = 50 + random.nextInt((int) (model.lastKey() - 50) + 1);
+                    long cut = 50L + random.nextInt((int) (model.lastKey() - 50) + 1);
                     tested.truncateTo(cut);
                     model.tailMap(cut, true).clear();
                 } else if (choice < 930) {
@@ -67,7 +67,7 @@ class IndexFileTest {
 
                 // Then
                 assertEquals(model.size(), tested.entries(), what);
-                long wanted = 45 + random.nextInt(model.isEmpty() ? 10 : (int) (model.lastKey() - 40));
+                long wanted = 45L + random.nextInt(model.isEmpty() ? 10 : (int) (model.lastKey() - 40));
                 Map.Entry<Long, Integer> floor = model.floorEntry(wanted);
                 OffsetPosition expected = floor == null
                         ? new OffsetPosition(50L, 0)
