@@ -48,6 +48,11 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-protocol</artifactId>
       <version>${project.version}</version>

@@ -15,6 +15,7 @@ import io.barnabas.common.protocol.ApiException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The controller of this broker, elected or waiting. Requests to it while it is not active answer with
@@ -40,7 +41,8 @@ public interface Controller {
      * @param unclean whether a replica out of sync may be elected when no other is left
      * @return the outcome by partition: null means elected, else why not
      */
-    CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(Set<TopicPartition> partitions, boolean unclean);
+    CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(
+            @Nullable Set<TopicPartition> partitions, boolean unclean);
 
     /**
      * AlterPartitionReassignments (KIP-455): sets other replicas for partitions. Null replicas cancel a reassignment.

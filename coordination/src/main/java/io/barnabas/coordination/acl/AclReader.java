@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,13 +73,11 @@ final class AclReader {
         return patterns.hasNext() ? done.thenCompose(nothing -> read(patterns, entries)) : done;
     }
 
-    /** The node of the pattern, or null. */
-    static CompletableFuture<Node> node(MetadataStore store, ResourcePattern pattern) {
+    static CompletableFuture<@Nullable Node> node(MetadataStore store, ResourcePattern pattern) {
         return Futures.orElse(store.get(AclZNode.path(pattern)), Code.NO_NODE, null);
     }
 
-    /** @param node null if it does not exist */
-    static Set<AccessControlEntry> entries(ResourcePattern pattern, Node node) {
+    static Set<AccessControlEntry> entries(ResourcePattern pattern, @Nullable Node node) {
         if (node == null) {
             return Set.of();
         }

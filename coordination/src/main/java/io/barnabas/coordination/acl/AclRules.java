@@ -6,6 +6,7 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.znode.AclZNode;
+import org.jspecify.annotations.Nullable;
 
 /** Checks new ACLs, with Apache Kafka's error messages. */
 final class AclRules {
@@ -14,12 +15,12 @@ final class AclRules {
     private AclRules() {}
 
     /** Returns null if the ACL can be created. */
-    static ApiException fault(AclBinding acl) {
+    static @Nullable ApiException fault(AclBinding acl) {
         String fault = text(acl);
         return fault == null ? null : new ApiException(Errors.INVALID_REQUEST, fault);
     }
 
-    private static String text(AclBinding acl) {
+    private static @Nullable String text(AclBinding acl) {
         ResourcePattern pattern = acl.pattern();
         String name = pattern.name();
         if (pattern.resourceType() == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {

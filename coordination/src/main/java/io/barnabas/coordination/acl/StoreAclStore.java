@@ -1,5 +1,7 @@
 package io.barnabas.coordination.acl;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
@@ -197,14 +199,14 @@ public final class StoreAclStore implements AclStore {
             waiting.decrementAndGet();
             Map<ResourcePattern, CompletableFuture<Void>> writes = new LinkedHashMap<>();
             changes.forEach((pattern, change) ->
-                    writes.put(pattern, writer.update(pattern, change, outcomes.get(pattern)::isDone)));
+                    writes.put(pattern, writer.update(pattern, change, requireNonNull(outcomes.get(pattern))::isDone)));
             return Futures.all(writes.values())
                     .handle((nothing, thrown) -> refresh(changes.keySet()))
                     .thenCompose(refreshed -> refreshed)
                     .whenComplete((nothing, thrown) -> {
                         limit.cancel(false);
-                        writes.forEach((pattern, write) -> write.whenComplete(
-                                (done, failure) -> settle(outcomes.get(pattern), failure == null ? thrown : failure)));
+                        writes.forEach((pattern, write) -> write.whenComplete((done, failure) ->
+                                settle(requireNonNull(outcomes.get(pattern)), failure == null ? thrown : failure)));
                     });
         });
         return outcomes;

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Follows {@code /config/changes}. The broker has read all earlier changes at its start. */
 final class ConfigChanges {
@@ -53,7 +54,7 @@ final class ConfigChanges {
                 listeners.stream().map(ConfigChangeListener::onMissedChanges).toList());
     }
 
-    private CompletableFuture<Void> onNotification(String name, byte[] data) {
+    private CompletableFuture<Void> onNotification(String name, byte @Nullable [] data) {
         ConfigEntity entity = ConfigChangeZNode.decode(name, data);
         return reader.apply(entity)
                 .thenAccept(configs -> listeners.forEach(listener -> listener.onConfigChange(entity, configs)));

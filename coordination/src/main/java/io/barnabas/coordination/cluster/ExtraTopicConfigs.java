@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of topics that Apache Kafka does not have. They have znodes of their own, because Apache's broker refuses
@@ -34,10 +35,10 @@ final class ExtraTopicConfigs {
     /**
      * What is stored about a topic.
      *
-     * @param node null if there is none; it may be that of an earlier topic with the same name
+     * @param node it may be that of an earlier topic with the same name
      * @param configs the settings of the present topic
      */
-    record Stored(Node node, Map<String, String> configs) {
+    record Stored(@Nullable Node node, Map<String, String> configs) {
         static final Stored NOTHING = new Stored(null, Map.of());
     }
 
@@ -61,7 +62,7 @@ final class ExtraTopicConfigs {
                         : topicNode(topic).thenApply(present -> new Stored(node, configs(topic, node, present))));
     }
 
-    private static Map<String, String> configs(String topic, Node node, Node present) {
+    private static Map<String, String> configs(String topic, Node node, @Nullable Node present) {
         return topicId(topic, present)
                 .map(id -> ExtraTopicConfigZNode.decode(topic, id, node.data()))
                 .orElse(Map.of());
@@ -71,7 +72,7 @@ final class ExtraTopicConfigs {
         return Futures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null);
     }
 
-    private static Optional<Uuid> topicId(String topic, Node node) {
+    private static Optional<Uuid> topicId(String topic, @Nullable Node node) {
         return node == null
                 ? Optional.empty()
                 : TopicZNode.decode(topic, node.data()).topicId();
@@ -106,7 +107,7 @@ final class ExtraTopicConfigs {
         return Futures.createMissing(store, ExtraTopicConfigZNode.FOLDERS);
     }
 
-    private static Write write(String topic, Uuid topicId, Node present, Map<String, String> configs) {
+    private static Write write(String topic, Uuid topicId, @Nullable Node present, Map<String, String> configs) {
         String path = ExtraTopicConfigZNode.path(topic);
         byte[] data = ExtraTopicConfigZNode.encode(topicId, configs);
         if (present == null) {

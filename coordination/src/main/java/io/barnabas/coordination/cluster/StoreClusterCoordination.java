@@ -1,5 +1,7 @@
 package io.barnabas.coordination.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.ClusterCoordination;
@@ -40,6 +42,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,9 +66,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     private final StoreConfigStore configStore;
     private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
 
-    private volatile BrokerRegistration registration;
-    private volatile StoreController controller;
-    private volatile FailureDetector detector;
+    private volatile @Nullable BrokerRegistration registration;
+    private volatile @Nullable StoreController controller;
+    private volatile @Nullable FailureDetector detector;
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -128,12 +131,12 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public void updateEndPoints(List<EndPoint> endPoints) {
-        registration = registration.withEndPoints(endPoints);
+        registration = requireNonNull(registration).withEndPoints(endPoints);
         updateRegistration();
     }
 
     private void updateRegistration() {
-        BrokerRegistration current = registration;
+        BrokerRegistration current = requireNonNull(registration);
         registry.update(current).whenComplete((done, thrown) -> {
             if (thrown != null && !closed && current == registration) {
                 LOG.warn(

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,10 +51,9 @@ public final class StoreConfigStore implements ConfigStore {
     /**
      * What is stored about an entity.
      *
-     * @param node null if there is none
      * @param extras further settings, which only topics have
      */
-    private record Stored(ConfigEntity entity, Node node, ExtraTopicConfigs.Stored extras) {
+    private record Stored(ConfigEntity entity, @Nullable Node node, ExtraTopicConfigs.Stored extras) {
         Map<String, String> configs() {
             Map<String, String> configs = node == null ? Map.of() : ConfigZNode.decode(entity, node.data());
             if (extras.configs().isEmpty()) {
@@ -129,9 +129,12 @@ public final class StoreConfigStore implements ConfigStore {
                         : CompletableFuture.completedFuture(after));
     }
 
-    /** @param unsure what an attempt whose reply was lost has tried to write; null when there is none */
+    /** @param unsure what an attempt whose reply was lost has tried to write */
     private CompletableFuture<Map<String, String>> alter(
-            ConfigEntity entity, UnaryOperator<Map<String, String>> change, Map<String, String> unsure, int attempts) {
+            ConfigEntity entity,
+            UnaryOperator<Map<String, String>> change,
+            @Nullable Map<String, String> unsure,
+            int attempts) {
         return stored(entity, isTopic(entity)).thenCompose(stored -> {
             Map<String, String> before = stored.configs();
             if (stored.node() != null && before.equals(unsure)) {
@@ -176,7 +179,7 @@ public final class StoreConfigStore implements ConfigStore {
                 });
     }
 
-    private static List<Write> writes(ConfigEntity entity, Node node, Map<String, String> configs) {
+    private static List<Write> writes(ConfigEntity entity, @Nullable Node node, Map<String, String> configs) {
         String path = ConfigZNode.path(entity);
         byte[] data = ConfigZNode.encode(configs);
         Write write = node == null
@@ -200,8 +203,7 @@ public final class StoreConfigStore implements ConfigStore {
         return isTopic(entity) ? created.thenCompose(nothing -> extras.createFolders()) : created;
     }
 
-    /** The node, null when it is missing. */
-    private CompletableFuture<Node> node(ConfigEntity entity) {
+    private CompletableFuture<@Nullable Node> node(ConfigEntity entity) {
         return Futures.orElse(store.get(ConfigZNode.path(entity)), Code.NO_NODE, null);
     }
 

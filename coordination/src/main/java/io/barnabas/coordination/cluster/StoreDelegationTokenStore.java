@@ -1,5 +1,7 @@
 package io.barnabas.coordination.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.DelegationTokenStore;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /delegation_token} in the store. A change and its notification are one transaction. */
 final class StoreDelegationTokenStore implements DelegationTokenStore {
@@ -29,7 +32,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
     private final ChangeFollower follower;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     /** Null until the tokens are followed. */
-    private volatile Listener listener;
+    private volatile @Nullable Listener listener;
 
     StoreDelegationTokenStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
         this.store = store;
@@ -62,14 +65,14 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
         return store.children(DelegationTokenZNode.PARENT).thenCompose(ids -> {
             List<CompletableFuture<Optional<DelegationToken>>> reads =
                     ids.stream().map(this::read).toList();
-            return Futures.all(reads)
-                    .thenRun(() -> listener.onReload(
+            return Futures.all(reads).thenRun(() -> requireNonNull(listener)
+                    .onReload(
                             reads.stream().flatMap(read -> read.join().stream()).toList()));
         });
     }
 
     private CompletableFuture<Void> onNotification(String tokenId) {
-        return read(tokenId).thenAccept(token -> listener.onChange(tokenId, token));
+        return read(tokenId).thenAccept(token -> requireNonNull(listener).onChange(tokenId, token));
     }
 
     /** A token that cannot be read is treated like a deleted one, so that it is refused. */
@@ -78,8 +81,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
                 .thenApply(node -> node == null ? Optional.empty() : Unreadable.skip(() -> decode(tokenId, node)));
     }
 
-    /** The node, null when it is missing. */
-    private CompletableFuture<Node> node(String tokenId) {
+    private CompletableFuture<@Nullable Node> node(String tokenId) {
         return Futures.orElse(store.get(DelegationTokenZNode.path(tokenId)), Code.NO_NODE, null);
     }
 

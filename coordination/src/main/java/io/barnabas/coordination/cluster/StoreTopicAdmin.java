@@ -1,5 +1,7 @@
 package io.barnabas.coordination.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -77,7 +79,7 @@ final class StoreTopicAdmin implements TopicAdmin {
                 topic.name(),
                 topicId.orElse(Uuid.ZERO_UUID),
                 assignments.size(),
-                (short) assignments.get(0).size(),
+                (short) requireNonNull(assignments.get(0)).size(),
                 Map.copyOf(topic.configs()));
         if (validateOnly) {
             return CompletableFuture.completedFuture(created);
@@ -225,7 +227,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         throwIfNotExtensible(wanted, current, cluster.deleting().contains(topic));
         int have = current.partitions().size();
         int added = wanted.totalCount() - have;
-        List<Integer> first = current.partitions().get(0).replicas();
+        List<Integer> first = requireNonNull(current.partitions().get(0)).replicas();
         Map<Integer, ReplicaAssignment> partitions = new TreeMap<>(current.partitions());
         if (wanted.assignments().isPresent()) {
             List<List<Integer>> byHand = wanted.assignments().get();

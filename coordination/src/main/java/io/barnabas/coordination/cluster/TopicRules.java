@@ -1,5 +1,7 @@
 package io.barnabas.coordination.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.TopicNames;
@@ -45,7 +47,7 @@ final class TopicRules {
             throw new ApiException(
                     Errors.INVALID_REPLICA_ASSIGNMENT, "partitions should be a consecutive 0-based integer sequence");
         }
-        int size = assignments.get(0).size();
+        int size = requireNonNull(assignments.get(0)).size();
         for (Map.Entry<Integer, List<Integer>> entry : new TreeMap<>(assignments).entrySet()) {
             throwIfBadReplicas(entry.getKey(), entry.getValue());
             if (entry.getValue().size() != size) {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +79,7 @@ public final class FailureDetector {
         private boolean reported;
         private boolean judging;
         private boolean judgeAgain;
-        private Verdict told;
+        private @Nullable Verdict told;
 
         Peer(BrokerRegistration broker, EndPoint endPoint) {
             this.broker = broker;

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.failure;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +24,7 @@ final class HeldConnections {
     private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
 
     private final Executor resolver;
-    private AsynchronousChannelGroup group;
+    private @Nullable AsynchronousChannelGroup group;
     private int open;
 
     /** @param resolver runs what may wait for a name service */
@@ -61,7 +64,7 @@ final class HeldConnections {
     private synchronized void onClosed() {
         open--;
         if (open == 0) {
-            group.shutdown();
+            requireNonNull(group).shutdown();
             group = null;
         }
     }
@@ -76,7 +79,7 @@ final class HeldConnections {
     private final class Connection implements CompletionHandler<Integer, Void> {
         private final Runnable onEnd;
         private final ByteBuffer ignored = ByteBuffer.allocate(64);
-        private AsynchronousSocketChannel channel;
+        private @Nullable AsynchronousSocketChannel channel;
         private boolean ended;
 
         Connection(Runnable onEnd) {
@@ -107,7 +110,7 @@ final class HeldConnections {
 
         private void read() {
             try {
-                channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+                requireNonNull(channel).setOption(StandardSocketOptions.SO_KEEPALIVE, true);
                 ignored.clear();
                 channel.read(ignored, null, this);
             } catch (IOException | RuntimeException e) {

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The znode tree that {@link InMemoryMetadataStore} sessions share. Transactions are serial, because every method holds the
@@ -43,7 +44,7 @@ public final class InMemoryMetadataServer {
     /** A watch of one session. */
     record Watcher(InMemoryMetadataStore session, Watch watch) {}
 
-    private record Znode(byte[] data, Stat stat, int sequence) {}
+    private record Znode(byte @Nullable [] data, Stat stat, int sequence) {}
 
     /**
      * @param executor runs answers and watches, in order: one thread, or a simulation's event queue
@@ -90,8 +91,8 @@ public final class InMemoryMetadataServer {
         return dump;
     }
 
-    /** One node of the tree, for tests and invariants; null when there is none. */
-    public synchronized Node peek(String path) {
+    /** One node of the tree, for tests and invariants. */
+    public synchronized @Nullable Node peek(String path) {
         Znode znode = tree.get(path);
         return znode == null ? null : new Node(znode.data, znode.stat);
     }
@@ -120,20 +121,20 @@ public final class InMemoryMetadataServer {
         return sessions.contains(sessionId);
     }
 
-    synchronized Node get(String path, Watcher watcher) {
+    synchronized Node get(String path, @Nullable Watcher watcher) {
         requests++;
         Znode znode = existing(path);
         watch(dataWatches, path, watcher);
         return new Node(znode.data, znode.stat);
     }
 
-    synchronized Optional<Stat> exists(String path, Watcher watcher) {
+    synchronized Optional<Stat> exists(String path, @Nullable Watcher watcher) {
         requests++;
         watch(dataWatches, path, watcher);
         return Optional.ofNullable(tree.get(path)).map(Znode::stat);
     }
 
-    synchronized List<String> children(String path, Watcher watcher) {
+    synchronized List<String> children(String path, @Nullable Watcher watcher) {
         requests++;
         existing(path);
         watch(childWatches, path, watcher);
@@ -249,7 +250,7 @@ public final class InMemoryMetadataServer {
         return slash == 0 ? "/" : path.substring(0, slash);
     }
 
-    private static void watch(Map<String, Set<Watcher>> watches, String path, Watcher watcher) {
+    private static void watch(Map<String, Set<Watcher>> watches, String path, @Nullable Watcher watcher) {
         if (watcher != null) {
             watches.computeIfAbsent(path, p -> new LinkedHashSet<>()).add(watcher);
         }

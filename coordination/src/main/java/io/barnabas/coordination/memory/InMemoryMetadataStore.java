@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of an {@link InMemoryMetadataServer}, with hooks to inject faults. A request that is in flight when the connection
@@ -146,17 +147,17 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<Node> get(String path, Watch watch) {
+    public CompletableFuture<Node> get(String path, @Nullable Watch watch) {
         return read(path, () -> server.get(path, watcher(watch)));
     }
 
     @Override
-    public CompletableFuture<Optional<Stat>> exists(String path, Watch watch) {
+    public CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch) {
         return read(path, () -> server.exists(path, watcher(watch)));
     }
 
     @Override
-    public CompletableFuture<List<String>> children(String path, Watch watch) {
+    public CompletableFuture<List<String>> children(String path, @Nullable Watch watch) {
         return read(path, () -> server.children(path, watcher(watch)));
     }
 
@@ -313,7 +314,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
         return new MetadataStoreException(Code.CONNECTION_LOSS, operation.path());
     }
 
-    private InMemoryMetadataServer.Watcher watcher(Watch watch) {
+    private InMemoryMetadataServer.@Nullable Watcher watcher(@Nullable Watch watch) {
         return watch == null ? null : new InMemoryMetadataServer.Watcher(this, watch);
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,12 +54,12 @@ public final class ChangeFollower {
 
     private boolean retryScheduled;
     private long retryPauseMs = MIN_RETRY_PAUSE_MS;
-    /** The load of the next update, or null. */
-    private Task nextLoad;
-    /** The monotonic time since which an update waits in the queue, or null. At most one waits. */
-    private Long queuedNs;
-    /** The monotonic time since which the copy may lack a change, or null. */
-    private Long outdatedNs;
+    /** The load of the next update. */
+    private @Nullable Task nextLoad;
+    /** The monotonic time since which an update waits in the queue. At most one waits. */
+    private @Nullable Long queuedNs;
+    /** The monotonic time since which the copy may lack a change. */
+    private @Nullable Long outdatedNs;
 
     public ChangeFollower(
             MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics, State state) {
@@ -103,7 +104,7 @@ public final class ChangeFollower {
     }
 
     /** @param load null if the notifications are enough */
-    private void requestUpdate(Task load) {
+    private void requestUpdate(@Nullable Task load) {
         synchronized (this) {
             if (!started) {
                 return;
@@ -126,7 +127,7 @@ public final class ChangeFollower {
         }
     }
 
-    private synchronized Task takeLoad() {
+    private synchronized @Nullable Task takeLoad() {
         Task load = nextLoad;
         nextLoad = null;
         queuedNs = null;
@@ -170,11 +171,11 @@ public final class ChangeFollower {
 
     /** One pass over the folders. A step that fails does not stop the next ones, because these may revoke a permission. */
     private final class Update {
-        private final Task load;
+        private final @Nullable Task load;
         private final List<Task> changes = new ArrayList<>();
-        private Throwable failure;
+        private @Nullable Throwable failure;
 
-        Update(Task load) {
+        Update(@Nullable Task load) {
             this.load = load;
         }
 

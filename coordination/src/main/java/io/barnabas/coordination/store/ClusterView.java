@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the cluster's state that topic administration needs. It is read in two round trips.
@@ -38,7 +39,7 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
      * is added, removed or changed.
      */
     public static CompletableFuture<List<BrokerRegistration>> liveBrokers(
-            MetadataStore store, MetadataStore.Watch watch) {
+            MetadataStore store, MetadataStore.@Nullable Watch watch) {
         MetadataStore.Watch once = watch == null ? null : once(watch);
         return store.children(BrokerIdZNode.PARENT, once).thenCompose(names -> {
             List<CompletableFuture<Optional<BrokerRegistration>>> reads = new ArrayList<>();
@@ -74,7 +75,7 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
 
     /** The registration of one broker; empty if there is none, or if it cannot be read. */
     public static CompletableFuture<Optional<BrokerRegistration>> broker(
-            MetadataStore store, int id, MetadataStore.Watch watch) {
+            MetadataStore store, int id, MetadataStore.@Nullable Watch watch) {
         return Futures.orElse(
                 store.get(BrokerIdZNode.path(id), watch)
                         .thenApply(node -> Unreadable.skip(() -> BrokerIdZNode.decode(

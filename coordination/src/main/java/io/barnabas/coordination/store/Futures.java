@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /** Helper methods for the store's futures. */
 public final class Futures {
@@ -19,7 +20,7 @@ public final class Futures {
     }
 
     /** Returns the future's value, or {@code other} if the store answers with this code. */
-    public static <T> CompletableFuture<T> orElse(CompletableFuture<T> future, Code code, T other) {
+    public static <T> CompletableFuture<T> orElse(CompletableFuture<T> future, Code code, @Nullable T other) {
         return future.handle((value, thrown) -> {
             if (thrown == null) {
                 return value;
@@ -36,7 +37,8 @@ public final class Futures {
         return createMissing(store, paths, null);
     }
 
-    public static CompletableFuture<Void> createMissing(MetadataStore store, List<String> paths, byte[] data) {
+    public static CompletableFuture<Void> createMissing(
+            MetadataStore store, List<String> paths, byte @Nullable [] data) {
         // Check first, because ZooKeeper writes a line to its log for every refused write. The writes are sent without
         // waiting for each other: the store keeps their order, so a parent exists before its child.
         List<CompletableFuture<Optional<Stat>>> looks =

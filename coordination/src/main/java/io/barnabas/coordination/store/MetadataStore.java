@@ -3,6 +3,7 @@ package io.barnabas.coordination.store;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The store of the cluster's shared state: a tree of small versioned nodes that are written in transactions. Ephemeral nodes last
@@ -23,8 +24,8 @@ public interface MetadataStore extends AutoCloseable {
     /** Version that matches any version. A write with it needs a reason. */
     int ANY_VERSION = -1;
 
-    /** A node: its data (null when the node has none) and its numbers. */
-    record Node(byte[] data, Stat stat) {}
+    /** A node: its data and its numbers. */
+    record Node(byte @Nullable [] data, Stat stat) {}
 
     /**
      * Numbers of a node.
@@ -46,10 +47,10 @@ public interface MetadataStore extends AutoCloseable {
         String path();
 
         /** Makes a node; the parent must exist. */
-        record Create(String path, byte[] data, boolean ephemeral, boolean sequential) implements Write {}
+        record Create(String path, byte @Nullable [] data, boolean ephemeral, boolean sequential) implements Write {}
 
         /** Sets data if the node has that version. */
-        record SetData(String path, byte[] data, int version) implements Write {}
+        record SetData(String path, byte @Nullable [] data, int version) implements Write {}
 
         /** Deletes the node if it has that version and no children. */
         record Delete(String path, int version) implements Write {}
@@ -57,7 +58,7 @@ public interface MetadataStore extends AutoCloseable {
         /** Changes nothing; the transaction fails unless the node has that version. */
         record Check(String path, int version) implements Write {}
 
-        static Write create(String path, byte[] data) {
+        static Write create(String path, byte @Nullable [] data) {
             return new Create(path, data, false, false);
         }
 
@@ -69,7 +70,7 @@ public interface MetadataStore extends AutoCloseable {
             return new Create(path, data, false, true);
         }
 
-        static Write setData(String path, byte[] data, int version) {
+        static Write setData(String path, byte @Nullable [] data, int version) {
             return new SetData(path, data, version);
         }
 
@@ -119,17 +120,17 @@ public interface MetadataStore extends AutoCloseable {
     }
 
     /** The node, and a watch on its data; a watch on a missing node is set by {@link #exists(String, Watch)} only. */
-    CompletableFuture<Node> get(String path, Watch watch);
+    CompletableFuture<Node> get(String path, @Nullable Watch watch);
 
     /** Returns the node's version numbers if it exists. The watch also fires when the node is created. */
-    CompletableFuture<Optional<Stat>> exists(String path, Watch watch);
+    CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch);
 
     /** Names (not paths) of the children, in no order; fails with NO_NODE. */
     default CompletableFuture<List<String>> children(String path) {
         return children(path, null);
     }
 
-    CompletableFuture<List<String>> children(String path, Watch watch);
+    CompletableFuture<List<String>> children(String path, @Nullable Watch watch);
 
     /**
      * Applies all of the writes or none. The failure names the first write that could not be applied. A transaction that is too

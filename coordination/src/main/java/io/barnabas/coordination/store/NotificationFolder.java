@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** A folder of change notifications. These are sequential znodes that each name something that has changed. */
 public final class NotificationFolder {
@@ -20,7 +21,7 @@ public final class NotificationFolder {
     /** Reads and applies the change that a notification names. It may be called for a change that is known already. */
     @FunctionalInterface
     public interface Handler {
-        CompletableFuture<Void> handle(String name, byte[] data);
+        CompletableFuture<Void> handle(String name, byte @Nullable [] data);
     }
 
     private final MetadataStore store;

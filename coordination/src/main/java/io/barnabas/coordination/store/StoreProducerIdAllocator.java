@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Blocks of producer ids from {@code /latest_producer_id_block}, taken with versioned writes. */
 public final class StoreProducerIdAllocator implements ProducerIdAllocator {
@@ -26,7 +27,7 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
     private final List<Write> fence;
 
     private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();
-    private ProducerIdBlock block;
+    private @Nullable ProducerIdBlock block;
     private long next;
     private boolean allocating;
 
@@ -66,7 +67,7 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
                     block = newBlock;
                     next = newBlock.firstProducerId();
                 }
-                boolean exhausted = thrown == null && next > block.lastProducerId();
+                boolean exhausted = thrown == null && next > newBlock.lastProducerId();
                 answer = exhausted ? null : waiting.poll();
                 if (answer == null) {
                     allocating = exhausted && !waiting.isEmpty();

@@ -7,6 +7,7 @@ import io.barnabas.common.acl.ResourceType;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /kafka-acl-changes/acl_changes_NNNNNNNNNN} and {@code /kafka-acl-extended-changes/acl_changes_NNNNNNNNNN},
@@ -41,7 +42,7 @@ public final class AclChangeZNode {
     }
 
     /** @throws IllegalArgumentException if the data names no pattern */
-    public static ResourcePattern decode(PatternType patternType, byte[] data) {
+    public static ResourcePattern decode(PatternType patternType, byte @Nullable [] data) {
         String folder = folder(patternType);
         ResourcePattern pattern;
         if (patternType == PatternType.LITERAL) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /kafka-acl/<type>/<name>} and {@code /kafka-acl-extended/prefixed/<type>/<prefix>}: the ACLs of one resource
@@ -78,7 +79,7 @@ public final class AclZNode {
      *
      * @throws IllegalArgumentException if any part is unknown, because leaving it out could drop a denial
      */
-    public static Set<AccessControlEntry> decode(ResourcePattern pattern, byte[] data) {
+    public static Set<AccessControlEntry> decode(ResourcePattern pattern, byte @Nullable [] data) {
         Set<AccessControlEntry> entries = new LinkedHashSet<>();
         if (data == null || data.length == 0) {
             return entries;

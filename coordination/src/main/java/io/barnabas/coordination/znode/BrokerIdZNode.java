@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /brokers/ids/N}, ephemeral: a live broker. Its czxid is the broker epoch. */
 public final class BrokerIdZNode {
@@ -51,7 +52,7 @@ public final class BrokerIdZNode {
      * @param epoch czxid of the znode
      * @throws IllegalArgumentException when the data is not a registration
      */
-    public static BrokerRegistration decode(int brokerId, byte[] data, long epoch) {
+    public static BrokerRegistration decode(int brokerId, byte @Nullable [] data, long epoch) {
         Fields fields = Fields.of(path(brokerId), data);
         Map<String, String> protocols = fields.has("listener_security_protocol_map")
                 ? fields.textMap("listener_security_protocol_map")

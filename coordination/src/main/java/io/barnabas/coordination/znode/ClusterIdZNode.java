@@ -3,6 +3,7 @@ package io.barnabas.coordination.znode;
 import io.barnabas.common.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /cluster/id}. */
 public final class ClusterIdZNode {
@@ -18,7 +19,7 @@ public final class ClusterIdZNode {
         return Json.bytes(json);
     }
 
-    public static String decode(byte[] data) {
+    public static String decode(byte @Nullable [] data) {
         return Fields.of(PATH, data).text("id");
     }
 }

@@ -4,6 +4,7 @@ import io.barnabas.common.Json;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /config/changes/config_change_NNNNNNNNNN}, sequential: whose configuration has changed. */
 public final class ConfigChangeZNode {
@@ -31,7 +32,7 @@ public final class ConfigChangeZNode {
     }
 
     /** Reads version 2 (entity_path) and version 1 (entity_type, entity_name) of old tools. */
-    public static ConfigEntity decode(String name, byte[] data) {
+    public static ConfigEntity decode(String name, byte @Nullable [] data) {
         Fields fields = Fields.of(path(name), data);
         if (fields.integer("version") == 1) {
             return new ConfigEntity(fields.text("entity_type") + "/" + fields.text("entity_name"));

@@ -4,6 +4,7 @@ import io.barnabas.common.Json;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /config/<type>/<name>}: an entity's dynamic configuration. */
 public final class ConfigZNode {
@@ -27,7 +28,7 @@ public final class ConfigZNode {
     }
 
     /** Empty for a node without data, which is only the parent of another entity, such as users/alice/clients. */
-    public static Map<String, String> decode(ConfigEntity entity, byte[] data) {
+    public static Map<String, String> decode(ConfigEntity entity, byte @Nullable [] data) {
         return data == null || data.length == 0
                 ? Map.of()
                 : Fields.of(path(entity), data).textMap("config");

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /consumers/GROUP/offsets/TOPIC/PARTITION}: an offset as a decimal number. */
 public final class ConsumerOffsetZNode {
@@ -31,7 +32,7 @@ public final class ConsumerOffsetZNode {
     }
 
     /** Empty for a node that has no data yet. */
-    public static OptionalLong decode(byte[] data) {
+    public static OptionalLong decode(byte @Nullable [] data) {
         return data == null || data.length == 0
                 ? OptionalLong.empty()
                 : OptionalLong.of(Long.parseLong(new String(data, StandardCharsets.UTF_8)));

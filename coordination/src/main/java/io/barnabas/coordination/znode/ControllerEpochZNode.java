@@ -1,6 +1,9 @@
 package io.barnabas.coordination.znode;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /controller_epoch}: counts controllers. Its version is the fence of everything a controller writes. */
 public final class ControllerEpochZNode {
@@ -14,7 +17,8 @@ public final class ControllerEpochZNode {
         return Integer.toString(epoch).getBytes(StandardCharsets.UTF_8);
     }
 
-    public static int decode(byte[] data) {
-        return Integer.parseInt(new String(data, StandardCharsets.UTF_8).strip());
+    public static int decode(byte @Nullable [] data) {
+        return Integer.parseInt(
+                new String(requireNonNull(data, "The znode has no data"), StandardCharsets.UTF_8).strip());
     }
 }

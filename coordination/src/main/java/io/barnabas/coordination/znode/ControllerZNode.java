@@ -3,6 +3,7 @@ package io.barnabas.coordination.znode;
 import io.barnabas.common.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /controller}, ephemeral: the broker that is the controller. */
 public final class ControllerZNode {
@@ -23,12 +24,12 @@ public final class ControllerZNode {
     }
 
     /** Broker id of the controller. */
-    public static int decode(byte[] data) {
+    public static int decode(byte @Nullable [] data) {
         return Fields.of(PATH, data).integer("brokerid");
     }
 
     /** Whether a KRaft controller holds it, in the middle of a migration away from ZooKeeper. */
-    public static boolean isHeldByKraft(byte[] data) {
+    public static boolean isHeldByKraft(byte @Nullable [] data) {
         return Fields.of(PATH, data).integer("kraftControllerEpoch", NO_KRAFT_CONTROLLER) != NO_KRAFT_CONTROLLER;
     }
 }

@@ -1,6 +1,9 @@
 package io.barnabas.coordination.znode;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /delegation_token/token_changes/token_change_NNNNNNNNNN}, sequential: the id of a token that has changed. */
 public final class DelegationTokenChangeZNode {
@@ -18,7 +21,7 @@ public final class DelegationTokenChangeZNode {
         return tokenId.getBytes(StandardCharsets.UTF_8);
     }
 
-    public static String decode(byte[] data) {
-        return new String(data, StandardCharsets.UTF_8);
+    public static String decode(byte @Nullable [] data) {
+        return new String(requireNonNull(data, "The znode has no data"), StandardCharsets.UTF_8);
     }
 }

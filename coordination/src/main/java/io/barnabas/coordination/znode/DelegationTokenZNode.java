@@ -6,6 +6,7 @@ import io.barnabas.metadata.Sanitizer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /delegation_token/tokens/ID}: a delegation token without its HMAC. */
 public final class DelegationTokenZNode {
@@ -38,7 +39,7 @@ public final class DelegationTokenZNode {
     }
 
     /** Versions 1 and 2 have no requester, because only owners could create tokens (KIP-373). */
-    public static DelegationToken decode(String tokenId, byte[] data) {
+    public static DelegationToken decode(String tokenId, byte @Nullable [] data) {
         String path = path(tokenId);
         Fields fields = Fields.of(path, data);
         int version = fields.integer("version");

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /barnabas/topic_config/<topic>}: the settings of a topic that Apache Kafka does not have. Apache's brokers do not
@@ -34,7 +35,7 @@ public final class ExtraTopicConfigZNode {
     }
 
     /** Returns the settings, or none if they were those of an earlier topic. */
-    public static Map<String, String> decode(String topic, Uuid topicId, byte[] data) {
+    public static Map<String, String> decode(String topic, Uuid topicId, byte @Nullable [] data) {
         Fields fields = Fields.of(path(topic), data);
         return Uuid.fromString(fields.text("topic_id")).equals(topicId) ? fields.textMap("config") : Map.of();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of a znode's JSON object. Its errors name the znode and the missing or invalid field. */
 final class Fields {
@@ -16,7 +17,7 @@ final class Fields {
         this.object = object;
     }
 
-    static Fields of(String path, byte[] data) {
+    static Fields of(String path, byte @Nullable [] data) {
         return new Fields(path, Json.object(data, path));
     }
 
@@ -98,7 +99,7 @@ final class Fields {
         return lists;
     }
 
-    private List<Integer> integers(Object value, String name) {
+    private List<Integer> integers(@Nullable Object value, String name) {
         if (!(value instanceof List<?> list)) {
             throw unreadable(name);
         }
@@ -107,7 +108,7 @@ final class Fields {
         return integers;
     }
 
-    private long number(Object value, String name) {
+    private long number(@Nullable Object value, String name) {
         if (value instanceof Number number) {
             return number.longValue();
         }

@@ -2,6 +2,7 @@ package io.barnabas.coordination.znode;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /isr_change_notification/isr_change_NNNNNNNNNN}, sequential: leaders of the time before AlterPartition
@@ -31,7 +32,7 @@ public final class IsrChangeNotificationZNode {
         return PartitionList.encode(partitions);
     }
 
-    public static Set<TopicPartition> decode(String name, byte[] data) {
+    public static Set<TopicPartition> decode(String name, byte @Nullable [] data) {
         return PartitionList.decode(path(name), data);
     }
 }

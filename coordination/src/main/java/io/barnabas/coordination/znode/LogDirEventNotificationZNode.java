@@ -3,6 +3,7 @@ package io.barnabas.coordination.znode;
 import io.barnabas.common.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /log_dir_event_notification/log_dir_event_NNNNNNNNNN}, sequential: a directory of a broker has failed. */
 public final class LogDirEventNotificationZNode {
@@ -37,7 +38,7 @@ public final class LogDirEventNotificationZNode {
     }
 
     /** The broker. */
-    public static int decode(String name, byte[] data) {
+    public static int decode(String name, byte @Nullable [] data) {
         return Fields.of(path(name), data).integer("broker");
     }
 }

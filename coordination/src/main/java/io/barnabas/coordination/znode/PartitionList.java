@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Znodes that hold a list of partitions and nothing else. */
 final class PartitionList {
@@ -29,7 +30,7 @@ final class PartitionList {
         return Json.bytes(json);
     }
 
-    static Set<TopicPartition> decode(String path, byte[] data) {
+    static Set<TopicPartition> decode(String path, byte @Nullable [] data) {
         Set<TopicPartition> partitions = new TreeSet<>();
         for (Fields entry : Fields.of(path, data).objects("partitions")) {
             partitions.add(new TopicPartition(entry.text("topic"), entry.integer("partition")));

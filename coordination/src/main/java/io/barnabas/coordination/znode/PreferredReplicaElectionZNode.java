@@ -2,6 +2,7 @@ package io.barnabas.coordination.znode;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /admin/preferred_replica_election}: partitions for which an old tool requests the preferred leader. */
 public final class PreferredReplicaElectionZNode {
@@ -14,7 +15,7 @@ public final class PreferredReplicaElectionZNode {
     }
 
     /** @throws IllegalArgumentException if the data is invalid */
-    public static Set<TopicPartition> decode(byte[] data) {
+    public static Set<TopicPartition> decode(byte @Nullable [] data) {
         return PartitionList.decode(PATH, data);
     }
 }

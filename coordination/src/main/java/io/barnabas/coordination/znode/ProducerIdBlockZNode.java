@@ -5,6 +5,7 @@ import io.barnabas.metadata.ProducerIdBlock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /latest_producer_id_block}: the last allocated block of producer ids. */
 public final class ProducerIdBlockZNode {
@@ -24,7 +25,7 @@ public final class ProducerIdBlockZNode {
     }
 
     /** Empty before the first block was allocated. */
-    public static Optional<ProducerIdBlock> decode(byte[] data) {
+    public static Optional<ProducerIdBlock> decode(byte @Nullable [] data) {
         if (data == null || data.length == 0) {
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /admin/reassign_partitions}: target replicas that an old tool has requested. It exists while any of them is in
@@ -35,7 +36,7 @@ public final class ReassignPartitionsZNode {
     }
 
     /** @throws IllegalArgumentException if the data is invalid */
-    public static Map<TopicPartition, List<Integer>> decode(byte[] data) {
+    public static Map<TopicPartition, List<Integer>> decode(byte @Nullable [] data) {
         Map<TopicPartition, List<Integer>> targets = new TreeMap<>();
         for (Fields entry : Fields.of(PATH, data).objects("partitions")) {
             targets.put(

@@ -6,6 +6,7 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /brokers/topics/T/partitions/N/state}: who leads a partition. Its version is the partition epoch. */
 public final class TopicPartitionZNode {
@@ -42,7 +43,7 @@ public final class TopicPartitionZNode {
     }
 
     /** @param version version of the znode */
-    public static PartitionRegistration decode(TopicPartition partition, byte[] data, int version) {
+    public static PartitionRegistration decode(TopicPartition partition, byte @Nullable [] data, int version) {
         Fields fields = Fields.of(statePath(partition), data);
         LeaderAndIsr leaderAndIsr = new LeaderAndIsr(
                 fields.integer("leader"),

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /brokers/topics/T}: a topic's id and replicas. */
 public final class TopicZNode {
@@ -46,7 +47,7 @@ public final class TopicZNode {
         return Json.bytes(json);
     }
 
-    public static TopicAssignment decode(String topic, byte[] data) {
+    public static TopicAssignment decode(String topic, byte @Nullable [] data) {
         Fields fields = Fields.of(path(topic), data);
         Map<Integer, List<Integer>> adding = fields.integerLists("adding_replicas");
         Map<Integer, List<Integer>> removing = fields.integerLists("removing_replicas");

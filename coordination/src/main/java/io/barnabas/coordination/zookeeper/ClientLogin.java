@@ -8,6 +8,7 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.apache.zookeeper.SaslClientCallbackHandler;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SASL login of ZooKeeper's client: a section of the JVM's JAAS file. Many of these files have only sections for the
@@ -53,7 +54,7 @@ final class ClientLogin {
     }
 
     /** Logs in once more, because ZooKeeper's client does not pass the reason on. */
-    private static String localFailure() {
+    private static @Nullable String localFailure() {
         try {
             new LoginContext(section(), new SaslClientCallbackHandler(null, "Client")).login();
             return "it provides no user";
@@ -71,7 +72,7 @@ final class ClientLogin {
     }
 
     /** The JVM's message about a syntax error quotes the file. The quoted word may be a password. */
-    private static String reason(SecurityException e) {
+    private static @Nullable String reason(SecurityException e) {
         String text = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
         Matcher line = LINE.matcher(String.valueOf(text));
         if (line.find()) {

@@ -14,6 +14,7 @@ import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.util.ServiceUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A ZooKeeper server inside this process, for development and tests. It listens on the loopback address only. It has no
@@ -131,7 +132,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         }
 
         @Override
-        public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) {
+        public @Nullable File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) {
             return null;
         }
     }

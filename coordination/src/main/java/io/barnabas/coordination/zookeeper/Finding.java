@@ -6,6 +6,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the ZooKeeper servers as seen from this host.
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
  * @param advice a sentence for the operator, or null if the usual advice applies
  * @param role see {@link ZooKeeperRoles.Server#role}
  */
-record Finding(boolean answers, int patienceMs, String reason, String advice, String role) {
+record Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role) {
     private static final int ANSWER_BYTES = 64;
     private static final int REST_BYTES = 1024;
     private static final Pattern MODE = Pattern.compile("\nMode: ([a-z-]+)");
@@ -26,7 +27,7 @@ record Finding(boolean answers, int patienceMs, String reason, String advice, St
     /** The patience for a server whose answer is not ZooKeeper's. */
     static final int DOUBTFUL_MS = 3_000;
 
-    Finding(boolean answers, int patienceMs, String reason, String advice) {
+    Finding(boolean answers, int patienceMs, String reason, @Nullable String advice) {
         this(answers, patienceMs, reason, advice, "unreachable");
     }
 

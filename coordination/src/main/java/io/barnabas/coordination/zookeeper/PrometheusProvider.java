@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.metrics.MetricsContext;
 import org.apache.zookeeper.metrics.MetricsProvider;
 import org.apache.zookeeper.metrics.MetricsProviderLifeCycleException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of ZooKeeper's Prometheus provider, which needs Jetty. ZooKeeper creates it by its name.
@@ -28,8 +29,8 @@ public final class PrometheusProvider implements MetricsProvider {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "zookeeper-metrics"));
     private CompletableFuture<List<Metric>> reading = CompletableFuture.completedFuture(List.of());
-    private Properties settings;
-    private MetricsEndpoint endpoint;
+    private Properties settings = new Properties();
+    private @Nullable MetricsEndpoint endpoint;
 
     @Override
     public void configure(Properties configuration) {
@@ -69,7 +70,9 @@ public final class PrometheusProvider implements MetricsProvider {
 
     @Override
     public void stop() {
-        endpoint.close();
+        if (endpoint != null) {
+            endpoint.close();
+        }
         thread.shutdownNow();
     }
 

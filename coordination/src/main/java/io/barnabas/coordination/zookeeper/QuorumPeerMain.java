@@ -11,6 +11,7 @@ import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts ZooKeeper's own server from a zookeeper.properties: standalone, or as a member of an ensemble when the file
@@ -48,7 +49,7 @@ public final class QuorumPeerMain {
     static final class MistakeException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        MistakeException(String message) {
+        MistakeException(@Nullable String message) {
             super(message);
         }
     }
@@ -113,7 +114,7 @@ public final class QuorumPeerMain {
         return text(cause);
     }
 
-    private static void exit(String line, int code) {
+    private static void exit(@Nullable String line, int code) {
         System.err.println(line);
         System.exit(code);
     }

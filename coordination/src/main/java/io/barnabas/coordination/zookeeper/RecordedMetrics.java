@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.metrics.Distribution;
 import io.barnabas.common.metrics.Histogram;
 import io.barnabas.common.metrics.Metrics;
@@ -20,6 +22,7 @@ import org.apache.zookeeper.metrics.GaugeSet;
 import org.apache.zookeeper.metrics.MetricsContext;
 import org.apache.zookeeper.metrics.Summary;
 import org.apache.zookeeper.metrics.SummarySet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +40,7 @@ final class RecordedMetrics implements MetricsContext {
     private final Map<String, GaugeSet> gauges = new ConcurrentHashMap<>();
 
     /** @param histogram null for a counter */
-    private record Series(LongAdder sum, Histogram histogram) {}
+    private record Series(LongAdder sum, @Nullable Histogram histogram) {}
 
     /** A counter or a summary, with or without keys. */
     private final class Recorder implements Counter, CounterSet, Summary, SummarySet {
@@ -55,7 +58,7 @@ final class RecordedMetrics implements MetricsContext {
             return this;
         }
 
-        private Series newSeries(String key) {
+        private @Nullable Series newSeries(String key) {
             if (series.size() >= MAX_KEYS || key.length() > MAX_KEY_CHARS) {
                 return null;
             }
@@ -80,7 +83,7 @@ final class RecordedMetrics implements MetricsContext {
 
         @Override
         public long get() {
-            return series.get(NO_KEY).sum().sum();
+            return requireNonNull(series.get(NO_KEY)).sum().sum();
         }
 
         Metric read(String name) {

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.utils.ZookeeperFactory;
@@ -12,6 +14,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates ZooKeeper's clients for Curator, and passes the session from one client to the next. It is the only class that
@@ -63,11 +66,11 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
 
     private volatile Runnable disconnectListener = () -> {};
     private volatile Resumption session;
-    private volatile ZooKeeper client;
+    private volatile @Nullable ZooKeeper client;
     /** Counts the clients. */
     private int generation;
-    /** The monotonic time at which the client began to resume the session, or null. */
-    private Long resumingSinceNs;
+    /** The monotonic time at which the client began to resume the session. */
+    private @Nullable Long resumingSinceNs;
 
     private boolean closed;
 
@@ -144,7 +147,8 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
 
     /** Keeps the session of the connected client for the next ones. */
     synchronized void remember() {
-        session = new Resumption(client.getSessionId(), client.getSessionPasswd(), client.getSessionTimeout());
+        ZooKeeper current = requireNonNull(client);
+        session = new Resumption(current.getSessionId(), current.getSessionPasswd(), current.getSessionTimeout());
         resumingSinceNs = null;
     }
 
@@ -169,13 +173,13 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
 
     /** Makes the client connect and log in again. To close the client would end the session. */
     void closeSocket() throws IOException {
-        client.getTestable().closeSocket();
+        requireNonNull(client).getTestable().closeSocket();
     }
 
     /** Acts as if the servers had ended the session. */
     void expire() {
         forget();
-        client.getTestable().injectSessionExpiration();
+        requireNonNull(client).getTestable().injectSessionExpiration();
     }
 
     /** Creates no more clients. Curator closes the last one. */

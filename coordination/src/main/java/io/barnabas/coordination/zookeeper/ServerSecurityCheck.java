@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.apache.zookeeper.common.ZKConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes mistakes in the settings of TLS and SASL in one line each. ZooKeeper starts in spite of most of them, and then
@@ -107,7 +108,7 @@ final class ServerSecurityCheck {
     }
 
     /** The value in the file or, without one, that of the system property. */
-    private String value(String key) {
+    private @Nullable String value(String key) {
         String value = properties.getProperty(key, System.getProperty(PREFIX + key));
         return value == null ? null : value.strip();
     }

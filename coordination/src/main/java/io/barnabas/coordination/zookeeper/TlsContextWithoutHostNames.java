@@ -5,6 +5,7 @@ import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the TLS context of clients that do not verify host names. Netty 4.2 verifies them in each context that it
@@ -14,7 +15,7 @@ import org.apache.zookeeper.common.X509Exception.SSLContextException;
  * <p>ZooKeeper creates this object by the name of its class. Therefore the settings are static, and the last ones apply.
  */
 public final class TlsContextWithoutHostNames implements Supplier<SSLContext> {
-    private static volatile ZKClientConfig settings;
+    private static volatile @Nullable ZKClientConfig settings;
 
     static void use(ZKClientConfig client) {
         settings = client;

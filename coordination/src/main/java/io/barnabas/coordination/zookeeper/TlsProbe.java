@@ -13,6 +13,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.SSLContextAndOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes TLS connections with the settings of ZooKeeper's client, and says why they fail. The client itself only logs stack
@@ -70,7 +71,7 @@ final class TlsProbe {
     }
 
     /** Null if the server has only closed the connection. */
-    private Finding explainHandshake(IOException failure, String server) {
+    private @Nullable Finding explainHandshake(IOException failure, String server) {
         if (TlsStores.find(failure, CertificateExpiredException.class) != null) {
             return hopeless("the certificate of " + server + " has expired", "Renew it.");
         }
@@ -83,11 +84,10 @@ final class TlsProbe {
                             ? "Set " + TRUST_STORE + ".location to a file with the certificate of its issuer."
                             : "Add the certificate of its issuer to " + TRUST_STORE + ".location=" + store + ".");
         }
-        if (TlsStores.find(failure, CertificateException.class) != null) {
+        CertificateException refused = TlsStores.find(failure, CertificateException.class);
+        if (refused != null) {
             return hopeless(
-                    "the certificate of " + server + " is for another host ("
-                            + TlsStores.find(failure, CertificateException.class)
-                                    .getMessage() + ")",
+                    "the certificate of " + server + " is for another host (" + refused.getMessage() + ")",
                     "Use a host name of the certificate in zookeeper.connect, or set"
                             + " zookeeper.ssl.endpoint.identification.algorithm to nothing.");
         }
@@ -119,7 +119,7 @@ final class TlsProbe {
         return new Finding(false, Finding.DOUBTFUL_MS, refusal.reason(), refusal.advice());
     }
 
-    private Finding refusal(String message, String server) {
+    private Finding refusal(@Nullable String message, String server) {
         return TlsProperties.hasKeyStore(client)
                 ? hopeless(
                         server + " refuses the client certificate (" + message + ")",

@@ -10,6 +10,7 @@ import org.apache.zookeeper.common.X509Exception.KeyManagerException;
 import org.apache.zookeeper.common.X509Exception.SSLContextException;
 import org.apache.zookeeper.common.X509Exception.TrustManagerException;
 import org.apache.zookeeper.common.ZKConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the key store and the trust store in ZooKeeper's settings, and says which setting is wrong.
@@ -49,8 +50,8 @@ record TlsStores(String keyStore, String trustStore) {
                 + ".password.";
     }
 
-    /** The first of the causes with that type, or null. */
-    static <T extends Throwable> T find(Throwable thrown, Class<T> type) {
+    /** The first of the causes with that type. */
+    static <T extends Throwable> @Nullable T find(Throwable thrown, Class<T> type) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (type.isInstance(cause)) {
                 return type.cast(cause);

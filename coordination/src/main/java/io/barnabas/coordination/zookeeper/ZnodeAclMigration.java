@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStoreException;
@@ -135,7 +137,8 @@ public final class ZnodeAclMigration implements AutoCloseable {
         try {
             return store.await(answer);
         } catch (MetadataStoreException e) {
-            if (e.code() != Code.NO_AUTH || e.getMessage().contains(ZooKeeperMetadataStore.IDENTITY_ADVICE)) {
+            if (e.code() != Code.NO_AUTH
+                    || requireNonNull(e.getMessage()).contains(ZooKeeperMetadataStore.IDENTITY_ADVICE)) {
                 throw e;
             }
             // Apache's command prints this exception.

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStoreException;
@@ -152,7 +154,7 @@ public final class ZooKeeperConnector {
         try {
             session.start().get(Math.max(1, remainingMs()), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new CoordinationException(e.getCause().getMessage(), e);
+            throw new CoordinationException(requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
             throw unreachable("the server answers, but opens no session. " + advice);
         } catch (InterruptedException e) {

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.Futures;
@@ -20,6 +22,7 @@ import org.apache.curator.framework.api.transaction.TransactionOp;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +49,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<Node> get(String path, Watch watch) {
+    public CompletableFuture<Node> get(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -58,7 +61,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<Optional<Stat>> exists(String path, Watch watch) {
+    public CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -72,7 +75,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<List<String>> children(String path, Watch watch) {
+    public CompletableFuture<List<String>> children(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -173,7 +176,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof MetadataStoreException failure
                     ? failure
-                    : new CoordinationException(e.getCause().getMessage(), e);
+                    : new CoordinationException(requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
             throw new MetadataStoreException(
                     MetadataStoreException.Code.CONNECTION_LOSS,
@@ -189,7 +192,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         return path.equals("/") && !chroot.isEmpty() ? chroot : chroot + path;
     }
 
-    private Watcher watcher(String path, Watch watch) {
+    private @Nullable Watcher watcher(String path, @Nullable Watch watch) {
         return watch == null ? null : session.watcher(() -> watch.onChange(path));
     }
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a server before a session is opened, so that an operator reads one line with a cause instead of many lines
@@ -14,7 +15,7 @@ import java.net.UnknownHostException;
  */
 final class ZooKeeperProbe {
     private final ConnectString connect;
-    private final TlsProbe tls;
+    private final @Nullable TlsProbe tls;
 
     /** @throws io.barnabas.coordination.CoordinationException if the settings of TLS cannot be used */
     ZooKeeperProbe(ConnectString connect, ClientSettings settings) {

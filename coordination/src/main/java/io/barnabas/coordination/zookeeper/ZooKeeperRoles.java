@@ -59,7 +59,7 @@ public final class ZooKeeperRoles {
             // A new probe reads renewed certificates. It waits longer, because it takes silence for another protocol.
             answer.complete(new ZooKeeperProbe(connect, ClientSettings.of(config)).look(address, 2 * timeoutMs));
         } catch (CoordinationException e) {
-            answer.complete(Finding.silent(e.getMessage()));
+            answer.complete(Finding.silent(String.valueOf(e.getMessage())));
         } finally {
             questions.remove(address);
         }

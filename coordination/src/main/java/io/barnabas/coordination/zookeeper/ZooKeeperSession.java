@@ -21,6 +21,7 @@ import org.apache.curator.framework.api.CuratorEventType;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,8 +105,8 @@ final class ZooKeeperSession implements AutoCloseable {
     private int connections;
 
     private boolean closed;
-    /** The monotonic time since which all logins have failed, or null. */
-    private Long refusedSinceNs;
+    /** The monotonic time since which all logins have failed. */
+    private @Nullable Long refusedSinceNs;
 
     /**
      * @param servers without a chroot

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,6 +23,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code zookeeper-shell.sh host:port[/path] [-zk-tls-config-file file] [command...]}: ZooKeeper's own command line,
@@ -36,7 +39,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
     private static final String TLS_FILE_OPTION = "-zk-tls-config-file";
 
     private final ZooKeeperConfig config;
-    private volatile CountDownLatch connected;
+    private volatile @Nullable CountDownLatch connected;
 
     private ZooKeeperShell(ZooKeeperConfig config) {
         // Without a client, because the other constructor connects before the settings are applied.
@@ -85,7 +88,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
             System.out.println("Welcome to ZooKeeper!");
             System.out.println("JLine support is disabled");
         }
-        if (!connected.await(CONNECT_TIMEOUT_S, TimeUnit.SECONDS)) {
+        if (!requireNonNull(connected).await(CONNECT_TIMEOUT_S, TimeUnit.SECONDS)) {
             exit(
                     "ZooKeeper at " + host + " accepts the connection but opens no session within " + CONNECT_TIMEOUT_S
                             + " s. Has the ensemble a quorum?",
@@ -154,7 +157,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
             return settings;
         } catch (io.barnabas.coordination.CoordinationException e) {
             // The sentence was written for the broker's configuration.
-            String text = e.getMessage().replace("zookeeper.connect names", "The address names");
+            String text = requireNonNull(e.getMessage()).replace("zookeeper.connect names", "The address names");
             exit(text.replace("zookeeper.connect=", ""), 1);
             throw e;
         }
@@ -170,7 +173,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
                     "WatchedEvent state:" + event.getState() + " type:" + event.getType() + " path:" + event.getPath());
         }
         if (event.getType() == EventType.None && event.getState() == KeeperState.SyncConnected) {
-            connected.countDown();
+            requireNonNull(connected).countDown();
         }
         if (event.getState() == KeeperState.AuthFailed
                 && zk != null
@@ -179,7 +182,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         }
     }
 
-    private static void exit(String line, int code) {
+    private static void exit(@Nullable String line, int code) {
         System.out.flush();
         System.err.println(line);
         System.exit(code);

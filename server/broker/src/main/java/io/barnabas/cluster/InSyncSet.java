@@ -3,6 +3,7 @@ package io.barnabas.cluster;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the followers of a partition for its leader, and the in-sync replicas among them. A change of the set is
@@ -93,9 +94,9 @@ public final class InSyncSet {
     /**
      * Proposes to take a follower into the set, if it may join.
      *
-     * @return the proposal for the controller, null for none
+     * @return the proposal for the controller
      */
-    public IsrProposal maybeExpand(int brokerId) {
+    public @Nullable IsrProposal maybeExpand(int brokerId) {
         if (!(partition.state() instanceof Leader leader)) {
             return null;
         }
@@ -118,9 +119,9 @@ public final class InSyncSet {
     /**
      * Proposes a set without the followers that have not caught up for replica.lag.time.max.ms.
      *
-     * @return the proposal for the controller, null for none
+     * @return the proposal for the controller
      */
-    public IsrProposal maybeShrink() {
+    public @Nullable IsrProposal maybeShrink() {
         if (!(partition.state() instanceof Leader leader)) {
             return null;
         }
@@ -128,7 +129,7 @@ public final class InSyncSet {
         return propose(leader, IsrRules.shrink(leader, endOffset, partition.nowMs(), partition.replicaLagTimeMaxMs()));
     }
 
-    private IsrProposal propose(Leader leader, IsrProposal proposal) {
+    private @Nullable IsrProposal propose(Leader leader, @Nullable IsrProposal proposal) {
         if (proposal != null) {
             partition.transitionTo(leader.withPending(proposal));
         }

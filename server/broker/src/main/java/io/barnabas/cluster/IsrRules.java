@@ -3,6 +3,7 @@ package io.barnabas.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when a replica leaves the in-sync set and when it may join. There is one proposal at a time. */
 final class IsrRules {
@@ -13,7 +14,7 @@ final class IsrRules {
      *
      * @return null when no replica must leave or a proposal is pending
      */
-    static IsrProposal shrink(Leader leader, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
+    static @Nullable IsrProposal shrink(Leader leader, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
         if (!needsShrink(leader, leaderEndOffset, nowMs, lagTimeMaxMs)) {
             return null;
         }
@@ -54,7 +55,7 @@ final class IsrRules {
      *
      * @return null when it may not join, or a proposal is under way
      */
-    static IsrProposal expand(Leader leader, Replica follower, long highWatermark, IntPredicate isAlive) {
+    static @Nullable IsrProposal expand(Leader leader, Replica follower, long highWatermark, IntPredicate isAlive) {
         int brokerId = follower.brokerId();
         if (leader.pending() != null || leader.isInSync(brokerId)) {
             return null;

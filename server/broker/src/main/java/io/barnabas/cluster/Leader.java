@@ -2,6 +2,7 @@ package io.barnabas.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This broker leads.
@@ -14,7 +15,7 @@ import java.util.List;
  * @param partitionEpoch version of the partition's znode
  * @param isr in-sync replicas as the controller has last confirmed them, this broker among them
  * @param followers the other replicas and their known progress
- * @param pending a proposed change of the in-sync set that waits for the controller; null for none
+ * @param pending a proposed change of the in-sync set that waits for the controller
  */
 public record Leader(
         int leaderId,
@@ -24,7 +25,7 @@ public record Leader(
         int partitionEpoch,
         List<Integer> isr,
         List<Replica> followers,
-        IsrProposal pending)
+        @Nullable IsrProposal pending)
         implements PartitionState {
     public Leader {
         isr = List.copyOf(isr);
@@ -76,7 +77,7 @@ public record Leader(
     }
 
     /** The same leadership with a proposal that waits for the controller. */
-    Leader withPending(IsrProposal proposal) {
+    Leader withPending(@Nullable IsrProposal proposal) {
         return with(partitionEpoch, isr, followers, proposal);
     }
 
@@ -85,7 +86,8 @@ public record Leader(
         return with(newPartitionEpoch, confirmed, followers, null);
     }
 
-    private Leader with(int newPartitionEpoch, List<Integer> newIsr, List<Replica> newFollowers, IsrProposal proposal) {
+    private Leader with(
+            int newPartitionEpoch, List<Integer> newIsr, List<Replica> newFollowers, @Nullable IsrProposal proposal) {
         return new Leader(
                 leaderId,
                 leaderEpoch,
@@ -122,7 +124,7 @@ public record Leader(
     }
 
     /** The follower on that broker, or null when it has no replica of this partition. */
-    public Replica follower(int brokerId) {
+    public @Nullable Replica follower(int brokerId) {
         for (int i = 0; i < followers.size(); i++) {
             if (followers.get(i).brokerId() == brokerId) {
                 return followers.get(i);

@@ -2,6 +2,7 @@ package io.barnabas.cluster;
 
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of reading a partition.
@@ -14,8 +15,8 @@ import io.barnabas.storage.log.epoch.EpochEndOffset;
  * @param logStartOffset as of the read
  */
 public record LogReadInfo(
-        FetchDataInfo data,
-        EpochEndOffset divergingEpoch,
+        @Nullable FetchDataInfo data,
+        @Nullable EpochEndOffset divergingEpoch,
         long highWatermark,
         long lastStableOffset,
         long logStartOffset) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One partition on this broker: its role, its log, its high watermark.
@@ -39,6 +40,8 @@ public final class Partition {
     private final LongSupplier nowMs;
     private final IntPredicate isAlive;
     private volatile PartitionState state = Offline.UNKNOWN;
+
+    @SuppressWarnings("NullAway.Init") // Set with the first role, and every use here needs a role.
     private volatile PartitionLog log;
     /** The time at which this broker changed from follower to leader; NEVER once that no longer matters. */
     private long takenOverMs = NEVER;
@@ -218,7 +221,7 @@ public final class Partition {
      *     truncated and replaced
      * @return null while the wait continues, NONE when it is satisfied, or the error that ends the wait
      */
-    public Errors acknowledgement(long requiredOffset, int leaderEpoch) {
+    public @Nullable Errors acknowledgement(long requiredOffset, int leaderEpoch) {
         if (!(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
@@ -447,7 +450,7 @@ public final class Partition {
         return true;
     }
 
-    private static EpochEndOffset divergingEpoch(PartitionLog log, ReadPosition position) {
+    private static @Nullable EpochEndOffset divergingEpoch(PartitionLog log, ReadPosition position) {
         EpochEndOffset end = log.endOffsetForEpoch(position.lastFetchedEpoch());
         if (end.endOffset() < 0 || end.epoch() < 0) {
             throw new ApiException(

@@ -5,4 +5,7 @@
  * io.barnabas.cluster.PartitionLog} and the time a supplier. One writer at a time changes a partition (see {@code
  * io.barnabas.server.replica.PartitionOwner}). Every thread may read its state and offsets.
  */
+@NullMarked
 package io.barnabas.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.common;
 
 import io.barnabas.common.protocol.Errors;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The log of the partition that stores a shard's records. Called only in events of the partition's owner. */
 public interface CoordinatorLog {
@@ -30,6 +31,7 @@ public interface CoordinatorLog {
      *
      * @return null while the wait continues, NONE when they are committed, or the error that ends the wait
      */
+    @Nullable
     Errors acknowledgement(long endOffset);
 
     /** Records below this offset are committed and survive a failure of this broker. */

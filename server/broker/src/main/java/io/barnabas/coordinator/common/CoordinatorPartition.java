@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the shard of one partition of a coordinator's topic. It creates a shard for each term (see {@link CoordinatorState}). It
@@ -92,7 +93,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * @return the shard, into which the caller replays the partition from start to end before it calls {@link
      *     #onLoaded}; null if this term or a later one has already begun
      */
-    public S beginLoad(int epoch) {
+    public @Nullable S beginLoad(int epoch) {
         return epoch <= state.epoch() ? null : load(epoch);
     }
 
@@ -101,7 +102,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      *
      * @return as {@link #beginLoad}; null when the term is over
      */
-    public S beginLoadAgain(int epoch) {
+    public @Nullable S beginLoadAgain(int epoch) {
         return state instanceof Failed && state.epoch() == epoch ? load(epoch) : null;
     }
 
@@ -299,7 +300,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /** Tombstones need not be written atomically, so they are split into several batches if they are too large for one. */
-    private void appendAll(S shard, TransactionalProducer producer, List<CoordinatorRecord> records) {
+    private void appendAll(S shard, @Nullable TransactionalProducer producer, List<CoordinatorRecord> records) {
         int size = records.size();
         try {
             append(shard, producer, records);
@@ -330,7 +331,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
         return true;
     }
 
-    private void append(S shard, TransactionalProducer producer, List<CoordinatorRecord> records) {
+    private void append(S shard, @Nullable TransactionalProducer producer, List<CoordinatorRecord> records) {
         long nowMs = clock.nowMs();
         long offset = producer == null ? log.append(records, nowMs) : log.appendTransactional(producer, records, nowMs);
         appendedEnd = offset + records.size();

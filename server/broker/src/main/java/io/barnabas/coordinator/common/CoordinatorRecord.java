@@ -2,6 +2,7 @@ package io.barnabas.coordinator.common;
 
 import io.barnabas.common.protocol.ApiMessage;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One record of a coordinator's topic. On disk, key and value start with their version in two bytes, like in Kafka. The
@@ -12,7 +13,7 @@ import java.util.Objects;
  * @param value the new state of the key; null for a tombstone, which deletes the key
  * @param valueVersion the value's version; 0 for a tombstone
  */
-public record CoordinatorRecord(ApiMessage key, short keyVersion, ApiMessage value, short valueVersion) {
+public record CoordinatorRecord(ApiMessage key, short keyVersion, @Nullable ApiMessage value, short valueVersion) {
     public CoordinatorRecord {
         Objects.requireNonNull(key);
     }

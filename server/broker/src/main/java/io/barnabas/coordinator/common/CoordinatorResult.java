@@ -4,6 +4,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decision of a shard on one event. The runtime appends the records in one batch. If that fails, it calls {@code
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  */
 public record CoordinatorResult(
         List<CoordinatorRecord> records,
-        TransactionalProducer producer,
+        @Nullable TransactionalProducer producer,
         boolean afterPending,
         Runnable onCommitted,
         Consumer<Errors> onFailed) {

@@ -7,6 +7,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timers of a shard for one term. Every heartbeat postpones a timer. This only changes its deadline, and the queue
@@ -28,7 +29,7 @@ final class CoordinatorTimers implements CoordinatorTimer {
         /** The deadline under which the queue has it; never later than {@link #deadlineMs}. */
         private long queuedMs;
         /** Null once it is cancelled. */
-        private LongFunction<CoordinatorResult> event;
+        private @Nullable LongFunction<CoordinatorResult> event;
 
         private Timer(String key) {
             this.key = key;

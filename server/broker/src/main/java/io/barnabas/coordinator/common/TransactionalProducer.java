@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.common;
 
 import io.barnabas.storage.producer.VerificationGuard;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The producer in whose transaction records are written.
@@ -10,4 +11,4 @@ import io.barnabas.storage.producer.VerificationGuard;
  * @param guard the log's verification guard (KIP-890); null when the transaction is already open here or is not
  *     verified
  */
-public record TransactionalProducer(long producerId, short producerEpoch, VerificationGuard guard) {}
+public record TransactionalProducer(long producerId, short producerEpoch, @Nullable VerificationGuard guard) {}

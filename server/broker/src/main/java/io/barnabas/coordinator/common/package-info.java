@@ -3,4 +3,7 @@
  * coordinator's topic. They are appended and replayed, and the client gets its answer when they are committed.
  * Deterministic: log, timers and time are parameters. The code does not know groups, transactions, sockets or threads.
  */
+@NullMarked
 package io.barnabas.coordinator.common;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers of groups and offsets.
@@ -14,8 +15,8 @@ public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
     /** Of a coordinator without groups. */
     public static final GroupCounts NONE = new GroupCounts(Map.of(), 0);
 
-    /** The sum of all counts. Elements may be null. */
-    public static GroupCounts sum(List<GroupCounts> parts) {
+    /** The sum of all counts. */
+    public static GroupCounts sum(List<@Nullable GroupCounts> parts) {
         Map<String, Integer> groups = new HashMap<>();
         int offsets = 0;
         for (GroupCounts part : parts) {

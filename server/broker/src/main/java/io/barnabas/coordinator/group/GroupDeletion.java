@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** DeleteGroups and OffsetDelete. */
 final class GroupDeletion {
@@ -108,7 +109,7 @@ final class GroupDeletion {
         OffsetDeleteResponseData response = new OffsetDeleteResponseData();
         Group group = groups.find(request.groupId());
         Errors groupError = check(group);
-        if (groupError != Errors.NONE) {
+        if (group == null || groupError != Errors.NONE) {
             reply.accept(response.setErrorCode(groupError.code()));
             return;
         }
@@ -139,7 +140,7 @@ final class GroupDeletion {
                         .setErrorCode(AppendErrors.ofGroup(error).code())));
     }
 
-    private static Errors check(Group group) {
+    private static Errors check(@Nullable Group group) {
         if (group == null || group.isDead()) {
             return Errors.GROUP_ID_NOT_FOUND;
         }

@@ -3,4 +3,7 @@
  * records, timers, time and new member ids are parameters. The code does not know sockets, threads, logs of partitions
  * or authorization.
  */
+@NullMarked
 package io.barnabas.coordinator.group;
+
+import org.jspecify.annotations.NullMarked;

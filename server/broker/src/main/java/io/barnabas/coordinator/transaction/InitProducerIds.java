@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -119,19 +121,23 @@ final class InitProducerIds {
         String transactionalId = request.transactionalId();
         TransactionMetadata next =
                 TransactionMetadata.empty(transactionalId, producer, request.timeoutMs(), request.nowMs());
-        return writes.write(next, () -> transactions.find(transactionalId).setFormer(former), error -> {
-            if (error != Errors.NONE) {
-                log.info("Returning {} error code to client for {}'s InitProducerId request", error, transactionalId);
-                reply.accept(InitProducerIdResult.failed(error));
-                return;
-            }
-            log.info(
-                    "Initialized transactionalId {} with producerId {} and producer epoch {} on partition {}",
-                    transactionalId,
-                    producer.producerId(),
-                    producer.epoch(),
-                    partition);
-            reply.accept(InitProducerIdResult.of(producer));
-        });
+        return writes.write(
+                next, () -> requireNonNull(transactions.find(transactionalId)).setFormer(former), error -> {
+                    if (error != Errors.NONE) {
+                        log.info(
+                                "Returning {} error code to client for {}'s InitProducerId request",
+                                error,
+                                transactionalId);
+                        reply.accept(InitProducerIdResult.failed(error));
+                        return;
+                    }
+                    log.info(
+                            "Initialized transactionalId {} with producerId {} and producer epoch {} on partition {}",
+                            transactionalId,
+                            producer.producerId(),
+                            producer.epoch(),
+                            partition);
+                    reply.accept(InitProducerIdResult.of(producer));
+                });
     }
 }

@@ -8,13 +8,14 @@ import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the answers to DescribeTransactions and ListTransactions. */
 final class TransactionDescriptions {
     private TransactionDescriptions() {}
 
-    /** @param entry null if the id is unknown */
-    static DescribeTransactionsResponseData.TransactionState describe(String transactionalId, TransactionEntry entry) {
+    static DescribeTransactionsResponseData.TransactionState describe(
+            String transactionalId, @Nullable TransactionEntry entry) {
         var answer = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(transactionalId);
         if (entry == null || entry.state() == TransactionState.DEAD) {
             return answer.setErrorCode(Errors.TRANSACTIONAL_ID_NOT_FOUND.code());

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -45,7 +47,7 @@ final class TransactionEnds {
             long nowMs, String transactionalId, ProducerIdAndEpoch producer, boolean commit, Consumer<Errors> reply) {
         TransactionEntry entry = transactions.find(transactionalId);
         Errors known = TransactionPartitions.check(entry, producer);
-        if (known != Errors.NONE) {
+        if (entry == null || known != Errors.NONE) {
             return CoordinatorResult.answer(() -> reply.accept(known));
         }
         if (entry.state() == TransactionState.ONGOING) {
@@ -106,7 +108,7 @@ final class TransactionEnds {
 
     /** Continues after this or a former coordinator has committed the decision to commit or abort. */
     void onPrepared(String transactionalId) {
-        TransactionEntry entry = transactions.find(transactionalId);
+        TransactionEntry entry = requireNonNull(transactions.find(transactionalId));
         if (entry.unmarked().isEmpty()) {
             // It never touched a partition.
             completeLater(transactionalId, 0, FIRST_RETRY_MS);

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Adds partitions to a transaction before anything is written to them. */
 final class TransactionPartitions {
@@ -22,7 +23,7 @@ final class TransactionPartitions {
      * Whether this producer owns the transactional id now. Uncommitted changes are ignored, also as a reason for a
      * final error.
      */
-    static Errors check(TransactionEntry entry, ProducerIdAndEpoch producer) {
+    static Errors check(@Nullable TransactionEntry entry, ProducerIdAndEpoch producer) {
         if (entry == null || entry.metadata().producerId() != producer.producerId() && !entry.isUncommitted()) {
             return Errors.INVALID_PRODUCER_ID_MAPPING;
         }
@@ -40,15 +41,15 @@ final class TransactionPartitions {
             Consumer<Errors> reply) {
         TransactionEntry entry = transactions.find(transactionalId);
         Errors refusal = check(entry, producer);
-        if (refusal == Errors.NONE && entry.state().isPrepare()) {
-            refusal = Errors.CONCURRENT_TRANSACTIONS;
+        if (entry == null || refusal != Errors.NONE) {
+            return CoordinatorResult.answer(() -> reply.accept(refusal));
         }
-        boolean known = refusal == Errors.NONE
-                && entry.state() == TransactionState.ONGOING
-                && entry.metadata().partitions().containsAll(partitions);
-        if (refusal != Errors.NONE || known) {
-            Errors answer = refusal;
-            return CoordinatorResult.answer(() -> reply.accept(answer));
+        if (entry.state().isPrepare()) {
+            return CoordinatorResult.answer(() -> reply.accept(Errors.CONCURRENT_TRANSACTIONS));
+        }
+        if (entry.state() == TransactionState.ONGOING
+                && entry.metadata().partitions().containsAll(partitions)) {
+            return CoordinatorResult.answer(() -> reply.accept(Errors.NONE));
         }
         return writes.write(entry.metadata().withPartitions(partitions, nowMs), () -> {}, reply);
     }
@@ -69,7 +70,7 @@ final class TransactionPartitions {
     }
 
     private static Map<TopicPartition, Errors> verify(
-            TransactionEntry entry, ProducerIdAndEpoch producer, Collection<TopicPartition> partitions) {
+            @Nullable TransactionEntry entry, ProducerIdAndEpoch producer, Collection<TopicPartition> partitions) {
         if (entry == null || entry.metadata().producerId() != producer.producerId()) {
             return all(partitions, Errors.INVALID_PRODUCER_ID_MAPPING);
         }

@@ -9,6 +9,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The records of {@code __transaction_state}, in the versions that Kafka 3.9 writes them with ZooKeeper. */
 public final class TransactionRecords {
@@ -20,12 +21,12 @@ public final class TransactionRecords {
     private TransactionRecords() {}
 
     /** Returns an empty message for a key of this version, or null if the version is unknown. */
-    public static ApiMessage newKey(short keyVersion) {
+    public static @Nullable ApiMessage newKey(short keyVersion) {
         return keyVersion == KEY_VERSION ? new TransactionLogKey() : null;
     }
 
     /** Returns an empty message for the value to a key of this version, or null if the version is unknown. */
-    public static ApiMessage newValue(short keyVersion) {
+    public static @Nullable ApiMessage newValue(short keyVersion) {
         return keyVersion == KEY_VERSION ? new TransactionLogValue() : null;
     }
 

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.transaction;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state of a transactional id.
  *
@@ -58,13 +60,13 @@ public enum TransactionState {
         return this == EMPTY || this == COMPLETE_COMMIT || this == COMPLETE_ABORT;
     }
 
-    /** The state with this number, null when there is none. */
-    public static TransactionState forId(byte id) {
+    /** The state with this number. */
+    public static @Nullable TransactionState forId(byte id) {
         return id >= 0 && id < values().length ? values()[id] : null;
     }
 
-    /** The state that tools show under this name, null when there is none. */
-    public static TransactionState forName(String displayName) {
+    /** The state that tools show under this name. */
+    public static @Nullable TransactionState forName(String displayName) {
         for (TransactionState state : values()) {
             if (state.displayName.equals(displayName)) {
                 return state;

@@ -1,11 +1,14 @@
 package io.barnabas.coordinator.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The transactional ids of a partition of {@code __transaction_state}. */
 final class Transactions {
@@ -18,7 +21,8 @@ final class Transactions {
             byId.remove(transactionalId);
             return;
         }
-        TransactionMetadata metadata = TransactionRecords.read(transactionalId, (TransactionLogValue) record.value());
+        TransactionMetadata metadata =
+                TransactionRecords.read(transactionalId, (TransactionLogValue) requireNonNull(record.value()));
         TransactionEntry entry = byId.get(transactionalId);
         if (entry == null) {
             byId.put(transactionalId, new TransactionEntry(metadata));
@@ -27,7 +31,7 @@ final class Transactions {
         }
     }
 
-    /** Null if it is unknown. */
+    @Nullable
     TransactionEntry find(String transactionalId) {
         return byId.get(transactionalId);
     }

@@ -3,4 +3,7 @@
  * end. Deterministic: log, timers and time are parameters, and a port sends the markers. The code does not know
  * sockets, threads, or the leaders of partitions.
  */
+@NullMarked
 package io.barnabas.coordinator.transaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which records of each batch compaction keeps. It processes the batches in order, with Apache Kafka 3.9's
@@ -145,7 +146,7 @@ public final class BatchCleaner {
         return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? !hasReachedHorizon(batch) : run.keepOldFormatTombstones();
     }
 
-    private RecordBatch result(RecordBatch batch, Decision decision, boolean isLast, boolean isFreeMarker) {
+    private @Nullable RecordBatch result(RecordBatch batch, Decision decision, boolean isLast, boolean isFreeMarker) {
         boolean current = batch.magic() == RecordBatch.MAGIC_VALUE_V2;
         if (decision.keptRecords == 0) {
             return isLast && current ? emptied(batch) : null;

@@ -3,4 +3,7 @@
  * is deterministic: memory, time and the hash's key are passed in. So the simulation compacts its logs with the same
  * rules. {@code io.barnabas.storage.log.cleaner} has the files and threads.
  */
+@NullMarked
 package io.barnabas.storage.compaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 import java.util.Map;
@@ -16,7 +18,7 @@ final class Assignments {
     /** Sends every waiting member its part of the committed assignment. */
     void assign(ClassicGroup group, Map<String, byte[]> assignment) {
         for (ClassicGroupMember member : group.members()) {
-            member.setAssignment(assignment.get(member.id()));
+            member.setAssignment(requireNonNull(assignment.get(member.id())));
             answer(group, member, SyncResponses.assignment(group, member));
         }
     }

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one group in memory: its members, oldest first, and how far its rebalance is. Other classes decide what
@@ -37,9 +40,9 @@ public final class ClassicGroup implements Group {
     private ClassicGroupState state = ClassicGroupState.EMPTY;
     private long stateTimestampMs = NO_TIMESTAMP;
     private int generation;
-    private String protocolType;
-    private String protocolName;
-    private String leaderId;
+    private @Nullable String protocolType;
+    private @Nullable String protocolName;
+    private @Nullable String leaderId;
     private SubscribedTopics subscribedTopics = SubscribedTopics.UNKNOWN;
     private int membersAwaitingJoin;
     private boolean gathering;
@@ -102,16 +105,18 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public String protocolType() {
+    public @Nullable String protocolType() {
         return protocolType;
     }
 
     /** Null without members. */
+    @Nullable
     String protocolName() {
         return protocolName;
     }
 
     /** Null without members. */
+    @Nullable
     String leaderId() {
         return leaderId;
     }
@@ -183,12 +188,13 @@ public final class ClassicGroup implements Group {
         return members.containsKey(memberId);
     }
 
-    /** The member of this id, or null. */
+    /** The member of this id, which must be in the group. */
     ClassicGroupMember member(String memberId) {
-        return members.get(memberId);
+        return requireNonNull(members.get(memberId), memberId);
     }
 
-    /** The id of the member with this group instance id, or null. */
+    /** The id of the member with this group instance id. */
+    @Nullable
     String staticMemberId(String instanceId) {
         return staticMembers.get(instanceId);
     }
@@ -199,7 +205,7 @@ public final class ClassicGroup implements Group {
 
     void add(ClassicGroupMember member) {
         if (members.isEmpty() && member.isNew()) {
-            protocolType = member.awaitedJoin().data().protocolType();
+            protocolType = requireNonNull(member.awaitedJoin()).data().protocolType();
         }
         if (leaderId == null) {
             leaderId = member.id();
@@ -285,7 +291,8 @@ public final class ClassicGroup implements Group {
 
     // Waiting for the others to join
 
-    /** Stores the member's waiting JoinGroup. Returns the one that it replaces, or null. */
+    /** Stores the member's waiting JoinGroup. Returns the one that it replaces. */
+    @Nullable
     JoinRequest awaitJoin(ClassicGroupMember member, JoinRequest join) {
         JoinRequest before = member.awaitedJoin();
         membersAwaitingJoin += before == null ? 1 : 0;
@@ -293,7 +300,8 @@ public final class ClassicGroup implements Group {
         return before;
     }
 
-    /** Removes and returns the member's waiting JoinGroup, or null if there is none. */
+    /** Removes and returns the member's waiting JoinGroup. */
+    @Nullable
     JoinRequest takeAwaitedJoin(ClassicGroupMember member) {
         JoinRequest join = member.awaitedJoin();
         membersAwaitingJoin -= join == null ? 0 : 1;

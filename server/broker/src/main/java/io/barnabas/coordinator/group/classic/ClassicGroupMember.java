@@ -3,25 +3,26 @@ package io.barnabas.coordinator.group.classic;
 import io.barnabas.common.message.SyncGroupResponseData;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group. Only the group changes whether the member waits for a join, because it counts those members. */
 final class ClassicGroupMember {
     private static final byte[] NO_ASSIGNMENT = new byte[0];
 
-    private final String instanceId;
+    private final @Nullable String instanceId;
     private String id;
-    private String clientId;
-    private String clientHost;
+    private @Nullable String clientId;
+    private @Nullable String clientHost;
     private int rebalanceTimeoutMs;
     private int sessionTimeoutMs;
     private MemberProtocols protocols;
     private byte[] assignment = NO_ASSIGNMENT;
     private boolean isNew;
-    private JoinRequest awaitedJoin;
-    private Consumer<SyncGroupResponseData> awaitedSync;
+    private @Nullable JoinRequest awaitedJoin;
+    private @Nullable Consumer<SyncGroupResponseData> awaitedSync;
 
     /** Restores a member from a record. */
-    ClassicGroupMember(String id, String instanceId, MemberProtocols protocols) {
+    ClassicGroupMember(String id, @Nullable String instanceId, MemberProtocols protocols) {
         this.id = id;
         this.instanceId = instanceId;
         this.protocols = protocols;
@@ -43,7 +44,7 @@ final class ClassicGroupMember {
         protocols = join.protocols();
     }
 
-    void setClient(String newClientId, String newClientHost) {
+    void setClient(@Nullable String newClientId, @Nullable String newClientHost) {
         clientId = newClientId;
         clientHost = newClientHost;
     }
@@ -62,6 +63,7 @@ final class ClassicGroupMember {
     }
 
     /** Null for a dynamic member. */
+    @Nullable
     String instanceId() {
         return instanceId;
     }
@@ -70,10 +72,12 @@ final class ClassicGroupMember {
         return instanceId != null;
     }
 
+    @Nullable
     String clientId() {
         return clientId;
     }
 
+    @Nullable
     String clientHost() {
         return clientHost;
     }
@@ -115,6 +119,7 @@ final class ClassicGroupMember {
         isNew = nowNew;
     }
 
+    @Nullable
     JoinRequest awaitedJoin() {
         return awaitedJoin;
     }
@@ -123,7 +128,7 @@ final class ClassicGroupMember {
         return awaitedJoin != null;
     }
 
-    void setAwaitedJoin(JoinRequest join) {
+    void setAwaitedJoin(@Nullable JoinRequest join) {
         awaitedJoin = join;
     }
 
@@ -131,8 +136,9 @@ final class ClassicGroupMember {
         return awaitedSync != null;
     }
 
-    /** Sets the callback of the waiting SyncGroup and returns the previous one. Either may be null. */
-    Consumer<SyncGroupResponseData> setAwaitedSync(Consumer<SyncGroupResponseData> sync) {
+    /** Sets the callback of the waiting SyncGroup and returns the previous one. */
+    @Nullable
+    Consumer<SyncGroupResponseData> setAwaitedSync(@Nullable Consumer<SyncGroupResponseData> sync) {
         Consumer<SyncGroupResponseData> before = awaitedSync;
         awaitedSync = sync;
         return before;

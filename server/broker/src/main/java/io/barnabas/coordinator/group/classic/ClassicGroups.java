@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.common.StoredGroups;
@@ -8,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The groups in memory. They start from the persisted state and may be ahead of it. */
 public final class ClassicGroups {
@@ -23,7 +26,8 @@ public final class ClassicGroups {
         stored.groups()
                 .forEach((groupId, record) -> groups.put(
                         groupId,
-                        ClassicGroup.loaded(groupId, (GroupMetadataValue) record.value(), record.valueVersion())));
+                        ClassicGroup.loaded(
+                                groupId, (GroupMetadataValue) requireNonNull(record.value()), record.valueVersion())));
     }
 
     /** The tombstone of a group was replayed. */
@@ -51,7 +55,7 @@ public final class ClassicGroups {
      * Returns the group in memory. If there is none but it has committed offsets, returns an empty group. Otherwise
      * returns null.
      */
-    public ClassicGroup find(String groupId) {
+    public @Nullable ClassicGroup find(String groupId) {
         ClassicGroup group = groups.get(groupId);
         return group == null && stored.offsets().has(groupId) ? new ClassicGroup(groupId) : group;
     }

@@ -125,7 +125,7 @@ public final class ClassicProtocol {
         if (group == null && generation >= 0) {
             return Errors.ILLEGAL_GENERATION;
         }
-        if (generation < 0 && (group == null || group.isEmpty())) {
+        if (group == null || (generation < 0 && group.isEmpty())) {
             // An admin client or a consumer that assigns itself. The member id in the request does not matter.
             return Errors.NONE;
         }

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.classic;
 
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the descriptions in a DescribeGroups response. */
 final class DescribeResponses {
@@ -11,7 +12,7 @@ final class DescribeResponses {
      * Describes one group, or null for an unknown one. It includes the members' metadata and assignments only in a
      * stable state.
      */
-    static DescribedGroup describe(String groupId, ClassicGroup group) {
+    static DescribedGroup describe(String groupId, @Nullable ClassicGroup group) {
         if (group == null) {
             return new DescribedGroup().setGroupId(groupId).setGroupState(ClassicGroupState.DEAD.toString());
         }

@@ -81,8 +81,7 @@ final class JoinPhase {
     }
 
     private static boolean isAwaitingJoin(ClassicGroup group, String memberId) {
-        ClassicGroupMember member = group.member(memberId);
-        return member != null && member.isAwaitingJoin();
+        return group.has(memberId) && group.member(memberId).isAwaitingJoin();
     }
 
     private void reject(ClassicGroup group, JoinRequest join) {

@@ -5,6 +5,7 @@ import io.barnabas.common.message.JoinGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JoinGroup that waits for its answer.
@@ -35,6 +36,7 @@ record JoinRequest(
     }
 
     /** The group instance id of a static member, null for a dynamic member. */
+    @Nullable
     String instanceId() {
         return data.groupInstanceId();
     }

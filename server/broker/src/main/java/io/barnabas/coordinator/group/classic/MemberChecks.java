@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
 import io.barnabas.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that a request comes from the member that it names and carries the group's generation. */
 final class MemberChecks {
@@ -11,7 +12,7 @@ final class MemberChecks {
      *
      * @param instanceId null for a dynamic member
      */
-    static Errors member(ClassicGroup group, String memberId, String instanceId) {
+    static Errors member(ClassicGroup group, String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             String current = group.staticMemberId(instanceId);
             if (current == null) {
@@ -23,7 +24,7 @@ final class MemberChecks {
     }
 
     /** Like the check of the member, and also checks the generation. */
-    static Errors generation(ClassicGroup group, String memberId, String instanceId, int generation) {
+    static Errors generation(ClassicGroup group, String memberId, @Nullable String instanceId, int generation) {
         if (group.is(ClassicGroupState.DEAD)) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }

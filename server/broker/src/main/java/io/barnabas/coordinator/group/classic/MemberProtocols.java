@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The protocols (assignors) of a member in its order of preference, each with the member's metadata. */
 record MemberProtocols(List<Protocol> all) {
@@ -27,7 +28,7 @@ record MemberProtocols(List<Protocol> all) {
     }
 
     /** Returns the member's metadata for a protocol that it supports. */
-    byte[] metadata(String name) {
+    byte[] metadata(@Nullable String name) {
         for (Protocol protocol : all) {
             if (protocol.name.equals(name)) {
                 return protocol.metadata;

@@ -1,7 +1,10 @@
 package io.barnabas.coordinator.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupTimers;
+import org.jspecify.annotations.Nullable;
 
 /** Sessions of members: how long each may stay silent. */
 final class Sessions {
@@ -21,7 +24,7 @@ final class Sessions {
     }
 
     private final GroupTimers timers;
-    private Expiry expiry;
+    private @Nullable Expiry expiry;
 
     Sessions(GroupTimers timers) {
         this.timers = timers;
@@ -57,13 +60,13 @@ final class Sessions {
     }
 
     private void onDue(GroupDecision decision, ClassicGroup group, String memberId) {
-        ClassicGroupMember member = group.member(memberId);
-        if (member == null || group.is(ClassicGroupState.DEAD)) {
+        if (!group.has(memberId) || group.is(ClassicGroupState.DEAD)) {
             return;
         }
+        ClassicGroupMember member = group.member(memberId);
         // A member that waits for a response sends no heartbeats. Its session restarts with the response.
         if (member.isNew() || !member.isAwaitingJoin() && !member.isAwaitingSync()) {
-            expiry.onMemberExpired(decision, group, member);
+            requireNonNull(expiry).onMemberExpired(decision, group, member);
         }
     }
 
@@ -71,7 +74,7 @@ final class Sessions {
     void startPending(ClassicGroup group, String memberId, long timeoutMs) {
         timers.scheduleSession(group, memberId, timeoutMs, decision -> {
             if (group.pendingMembers().contains(memberId)) {
-                expiry.onPendingMemberExpired(decision, group, memberId);
+                requireNonNull(expiry).onPendingMemberExpired(decision, group, memberId);
             }
         });
     }

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.message.JoinGroupResponseData;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
@@ -8,6 +10,7 @@ import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles static members that return without a member id (KIP-345). They replace the member with the same group
@@ -28,12 +31,12 @@ final class StaticMembers {
     /** The state to restore if the replacement cannot be written. */
     private record Before(
             String id,
-            String clientId,
-            String clientHost,
+            @Nullable String clientId,
+            @Nullable String clientHost,
             int rebalanceTimeoutMs,
             int sessionTimeoutMs,
             MemberProtocols protocols,
-            String leaderId) {
+            @Nullable String leaderId) {
         static Before of(ClassicGroup group, ClassicGroupMember member) {
             return new Before(
                     member.id(),
@@ -97,7 +100,7 @@ final class StaticMembers {
     }
 
     private void keep(GroupDecision decision, ClassicGroup group, ClassicGroupMember member, Before before) {
-        JoinRequest join = member.awaitedJoin();
+        JoinRequest join = requireNonNull(member.awaitedJoin());
         int generation = group.generation();
         decision.write(
                 List.of(GroupMetadata.record(group)),

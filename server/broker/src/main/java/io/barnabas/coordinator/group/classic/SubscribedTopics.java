@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topics of a group's members. Members send their subscriptions to the leader as bytes, which the coordinator can
@@ -25,7 +26,8 @@ record SubscribedTopics(boolean known, Set<String> topics) {
      *
      * @param protocolName the one selected, null in a group without members
      */
-    static SubscribedTopics of(String protocolType, String protocolName, Collection<ClassicGroupMember> members) {
+    static SubscribedTopics of(
+            @Nullable String protocolType, @Nullable String protocolName, Collection<ClassicGroupMember> members) {
         if (!CONSUMER.equals(protocolType) || !members.isEmpty() && protocolName == null) {
             return UNKNOWN;
         }

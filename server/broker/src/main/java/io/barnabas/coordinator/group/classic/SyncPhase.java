@@ -46,7 +46,7 @@ final class SyncPhase {
         }
         ClassicGroup group = groups.find(request.groupId());
         Errors error = group == null ? Errors.UNKNOWN_MEMBER_ID : check(group, request);
-        if (error != Errors.NONE) {
+        if (group == null || error != Errors.NONE) {
             reply.accept(SyncResponses.error(error));
             return;
         }

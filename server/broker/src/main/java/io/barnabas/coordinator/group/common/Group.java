@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.common;
 
 import io.barnabas.coordinator.group.offsets.OffsetRetention.Basis;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group as its offsets, its deletion and ListGroups see it. The protocol between the members and the coordinator is
@@ -13,6 +14,7 @@ public interface Group {
     String type();
 
     /** The protocol type of the members, such as {@code consumer}. Null if the group never had a member. */
+    @Nullable
     String protocolType();
 
     /** The name of the state in Kafka's protocol and tools. */

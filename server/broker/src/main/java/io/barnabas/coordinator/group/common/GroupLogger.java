@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.common;
 
 import io.barnabas.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,7 @@ public final class GroupLogger {
     }
 
     /** Logs at INFO with the coordinator's prefix. */
-    public void info(String format, Object... arguments) {
+    public void info(String format, @Nullable Object... arguments) {
         if (LOG.isInfoEnabled()) {
             LOG.info(prefix + format, arguments);
         }

@@ -7,6 +7,7 @@ import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The records of {@code __consumer_offsets}, in the versions that Kafka 3.9 writes them. */
 public final class GroupRecords {
@@ -26,7 +27,7 @@ public final class GroupRecords {
     private GroupRecords() {}
 
     /** Returns an empty message for a key of this version, or null if the version is unknown. */
-    public static ApiMessage newKey(short keyVersion) {
+    public static @Nullable ApiMessage newKey(short keyVersion) {
         return switch (keyVersion) {
             case OLD_OFFSET_COMMIT_KEY_VERSION, OFFSET_COMMIT_KEY_VERSION -> new OffsetCommitKey();
             case GROUP_METADATA_KEY_VERSION -> new GroupMetadataKey();
@@ -35,7 +36,7 @@ public final class GroupRecords {
     }
 
     /** Returns an empty message for the value to a key of this version, or null if the version is unknown. */
-    public static ApiMessage newValue(short keyVersion) {
+    public static @Nullable ApiMessage newValue(short keyVersion) {
         return switch (keyVersion) {
             case OLD_OFFSET_COMMIT_KEY_VERSION, OFFSET_COMMIT_KEY_VERSION -> new OffsetCommitValue();
             case GROUP_METADATA_KEY_VERSION -> new GroupMetadataValue();

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.common;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.GroupMetadataKey;
 import io.barnabas.common.message.OffsetCommitKey;
@@ -29,8 +31,8 @@ public final class StoredGroups {
             if (record.isTombstone()) {
                 offsets.replayTombstone(offset, key.group(), partition);
             } else {
-                offsets.replayCommit(
-                        key.group(), partition, OffsetAndMetadata.of(offset, (OffsetCommitValue) record.value()));
+                offsets.replayCommit(key.group(), partition, OffsetAndMetadata.of(offset, (OffsetCommitValue)
+                        requireNonNull(record.value())));
             }
         } else if (record.key() instanceof GroupMetadataKey key) {
             if (record.isTombstone()) {
@@ -55,7 +57,7 @@ public final class StoredGroups {
         } else {
             offsets.replayPendingCommit(
                     producerId, key.group(), partition, OffsetAndMetadata.of(offset, (OffsetCommitValue)
-                            record.value()));
+                            requireNonNull(record.value())));
         }
     }
 

@@ -30,7 +30,7 @@ public final class CommittedOffsets {
     public void replayTombstone(long recordOffset, String groupId, TopicPartition partition) {
         Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.get(groupId);
         OffsetAndMetadata before = offsets == null ? null : offsets.remove(partition);
-        if (before != null) {
+        if (offsets != null && before != null) {
             uncommitted.add(recordOffset, groupId, partition, before, false);
             if (offsets.isEmpty()) {
                 byGroup.remove(groupId);

@@ -8,7 +8,7 @@ import io.barnabas.common.message.OffsetCommitValue;
  * @param recordOffset where in the partition of {@code __consumer_offsets} it is written
  * @param offset the offset of the next record to read, from the client
  * @param leaderEpoch of the record before it, -1 if the client did not know
- * @param metadata the client's own text, never null
+ * @param metadata the client's own text
  * @param commitTimestampMs when it was committed, ms since the epoch
  * @param expireTimestampMs when it expires by the wish of an old client (OffsetCommit 2 to 4), {@link #NO_TIMESTAMP} if
  *     the broker's retention applies

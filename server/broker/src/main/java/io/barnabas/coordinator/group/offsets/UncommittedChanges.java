@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.offsets;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,6 +10,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The previous values of offsets whose changes are not committed yet. Readers get these values, because a change above
@@ -26,7 +29,7 @@ final class UncommittedChanges {
             long recordOffset,
             String groupId,
             TopicPartition partition,
-            OffsetAndMetadata before,
+            @Nullable OffsetAndMetadata before,
             boolean byTransaction) {}
 
     /** Oldest first, as in {@link #byGroup}. */
@@ -38,7 +41,12 @@ final class UncommittedChanges {
     /** Changes below this offset are committed or no longer tracked. */
     private long forgottenEnd;
 
-    void add(long recordOffset, String groupId, TopicPartition partition, OffsetAndMetadata before, boolean byTxn) {
+    void add(
+            long recordOffset,
+            String groupId,
+            TopicPartition partition,
+            @Nullable OffsetAndMetadata before,
+            boolean byTxn) {
         if (recordOffset < highWatermark) {
             return;
         }
@@ -56,7 +64,7 @@ final class UncommittedChanges {
         highWatermark = newHighWatermark;
         while (!all.isEmpty() && all.peek().recordOffset < highWatermark) {
             String groupId = all.remove().groupId;
-            Deque<Change> ofGroup = byGroup.get(groupId);
+            Deque<Change> ofGroup = requireNonNull(byGroup.get(groupId));
             ofGroup.remove();
             if (ofGroup.isEmpty()) {
                 byGroup.remove(groupId);
