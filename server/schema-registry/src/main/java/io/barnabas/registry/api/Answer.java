@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.barnabas.http.Body;
+import io.barnabas.registry.service.RegistryError;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
@@ -40,6 +41,10 @@ record Answer(int status, Body body) {
     }
 
     /** In the format of all errors. */
+    static Answer error(RegistryError error, String message) {
+        return error(error.status(), error.code(), message);
+    }
+
     static Answer error(int status, int code, String message) {
         return json(
                 status,

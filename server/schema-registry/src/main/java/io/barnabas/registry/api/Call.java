@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.http.Request;
 import io.barnabas.registry.model.Subject;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.Schemas;
 import java.io.IOException;
@@ -66,7 +67,7 @@ record Call(Request request, String context, List<String> arguments) {
             // It gets the same response as a number that is not allowed.
         }
         throw new RegistryException(
-                42202,
+                RegistryError.INVALID_VERSION,
                 "The specified version '" + text
                         + "' is not a valid version id. Allowed values are between [1, 2^31-1] and the string"
                         + " \"latest\"");
@@ -77,7 +78,7 @@ record Call(Request request, String context, List<String> arguments) {
         try {
             return Integer.parseInt(arguments.get(0));
         } catch (NumberFormatException e) {
-            throw new RegistryException(404, "HTTP 404 Not Found");
+            throw new RegistryException(RegistryError.NOT_FOUND, "HTTP 404 Not Found");
         }
     }
 
@@ -102,7 +103,7 @@ record Call(Request request, String context, List<String> arguments) {
         try {
             return text.isEmpty() ? defaultValue : Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new RegistryException(404, "HTTP 404 Not Found");
+            throw new RegistryException(RegistryError.NOT_FOUND, "HTTP 404 Not Found");
         }
     }
 
@@ -112,16 +113,17 @@ record Call(Request request, String context, List<String> arguments) {
         try {
             content = JSON.readTree(request.content());
         } catch (JsonProcessingException e) {
-            throw new RegistryException(400, e.getOriginalMessage());
+            throw new RegistryException(RegistryError.BAD_REQUEST, e.getOriginalMessage());
         } catch (IOException e) {
-            throw new RegistryException(400, "The content of the request is not JSON");
+            throw new RegistryException(RegistryError.BAD_REQUEST, "The content of the request is not JSON");
         }
         if (content.isMissingNode() || content.isNull()) {
-            throw new RegistryException(422, "The content of the request must not be null");
+            throw new RegistryException(
+                    RegistryError.UNPROCESSABLE_CONTENT, "The content of the request must not be null");
         }
         if (content instanceof ObjectNode object) {
             return object;
         }
-        throw new RegistryException(400, "The content of the request must be a JSON object");
+        throw new RegistryException(RegistryError.BAD_REQUEST, "The content of the request must be a JSON object");
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.registry.api;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.http.Request;
 import io.barnabas.registry.election.Leader;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.storage.Store;
 import java.io.ByteArrayOutputStream;
@@ -55,12 +56,12 @@ final class LeaderGate {
     Router.Handler only(Router.Handler handler) {
         return call -> {
             Leader leader = election.apply(ELECTION_TIMEOUT_MS)
-                    .orElseThrow(() -> new RegistryException(50004, "The leader is not known"));
+                    .orElseThrow(() -> new RegistryException(RegistryError.UNKNOWN_LEADER, "The leader is not known"));
             if (leader.isSelf()) {
                 return handler.handle(call);
             }
             if (call.request().header(FORWARDED) != null) {
-                throw new RegistryException(50003, "The leader has changed. Try again.");
+                throw new RegistryException(RegistryError.FORWARDING_FAILED, "The leader has changed. Try again.");
             }
             try {
                 Answer answer = forward(call.request(), leader);
@@ -68,7 +69,7 @@ final class LeaderGate {
                 return answer;
             } catch (IOException e) {
                 throw new RegistryException(
-                        50003,
+                        RegistryError.FORWARDING_FAILED,
                         "Error while forwarding the request to the leader "
                                 + leader.identity().url() + ": " + e.getMessage());
             }

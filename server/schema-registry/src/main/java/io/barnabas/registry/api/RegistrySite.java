@@ -8,6 +8,7 @@ import io.barnabas.http.Response;
 import io.barnabas.http.Site;
 import io.barnabas.registry.access.Users;
 import io.barnabas.registry.access.WebPages;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import java.util.List;
 import java.util.Map;
@@ -116,20 +117,21 @@ final class RegistrySite implements Site, AutoCloseable {
         try {
             return router.handle(request);
         } catch (RegistryException e) {
-            return Answer.error(e.status(), e.code(), e.getMessage());
+            return Answer.error(e.error(), e.getMessage());
         } catch (TimeoutException e) {
-            return Answer.error(500, 50002, "The operation timed out: " + e.getMessage());
+            return Answer.error(RegistryError.TIMED_OUT, "The operation timed out: " + e.getMessage());
         } catch (ApiException e) {
             return e.error() == Errors.MESSAGE_TOO_LARGE || e.error() == Errors.RECORD_LIST_TOO_LARGE
-                    ? Answer.error(422, 42209, "The schema is larger than the topic's max.message.bytes")
-                    : Answer.error(500, 50001, "Error in the backend data store: " + e.getMessage());
+                    ? Answer.error(
+                            RegistryError.SCHEMA_TOO_LARGE, "The schema is larger than the topic's max.message.bytes")
+                    : Answer.error(RegistryError.STORE_ERROR, "Error in the backend data store: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            return Answer.error(400, 400, "Invalid request: " + e.getMessage());
+            return Answer.error(RegistryError.BAD_REQUEST, "Invalid request: " + e.getMessage());
         } catch (StackOverflowError e) {
-            return Answer.error(422, 42201, "The schema is nested too deeply");
+            return Answer.error(RegistryError.INVALID_SCHEMA, "The schema is nested too deeply");
         } catch (RuntimeException | Error e) {
             LOG.error("The request {} {} failed", request.method(), request.path(), e);
-            return Answer.error(500, 500, "Internal Server Error");
+            return Answer.error(RegistryError.INTERNAL_SERVER_ERROR, "Internal Server Error");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.http.Request;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,8 @@ final class Router {
     /** @throws RegistryException if there is no such route */
     Answer handle(Request request) {
         if (!isComplete) {
-            throw new RegistryException(503, "The schema registry is starting. Try again in a second.");
+            throw new RegistryException(
+                    RegistryError.STARTING, "The schema registry is starting. Try again in a second.");
         }
         int query = request.uri().indexOf('?');
         List<String> segments =
@@ -80,8 +82,8 @@ final class Router {
             isKnownPath |= arguments != null;
         }
         throw isKnownPath
-                ? new RegistryException(405, "HTTP 405 Method Not Allowed")
-                : new RegistryException(404, "HTTP 404 Not Found");
+                ? new RegistryException(RegistryError.METHOD_NOT_ALLOWED, "HTTP 405 Method Not Allowed")
+                : new RegistryException(RegistryError.NOT_FOUND, "HTTP 404 Not Found");
     }
 
     /** From {@code :.name:}, {@code .name} or {@code name}. */

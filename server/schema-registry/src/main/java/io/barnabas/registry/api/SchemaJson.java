@@ -10,6 +10,7 @@ import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.service.Contracts;
 import io.barnabas.registry.service.NewSchema;
 import io.barnabas.registry.service.NewSchema.TagChanges;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.Schemas;
 import io.barnabas.schema.SchemaEntity;
@@ -83,7 +84,7 @@ final class SchemaJson {
             if (!reference.hasNonNull("name")
                     || !reference.hasNonNull("subject")
                     || version < 1 && version != Schemas.LATEST) {
-                throw new RegistryException(42201, "Invalid reference: " + reference);
+                throw new RegistryException(RegistryError.INVALID_SCHEMA, "Invalid reference: " + reference);
             }
             references.add(new SchemaReference(
                     reference.get("name").asText(), reference.get("subject").asText(), version));
@@ -100,7 +101,7 @@ final class SchemaJson {
                     || !part.path("tags").isArray()
                     || !type.equalsIgnoreCase(FIELD) && !type.equalsIgnoreCase(RECORD)) {
                 throw new RegistryException(
-                        42201,
+                        RegistryError.INVALID_SCHEMA,
                         "Tags need a list tags, and a schemaEntity with entityPath and the entityType " + FIELD + " or "
                                 + RECORD + ": " + part);
             }

@@ -9,6 +9,7 @@ import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.service.Deletions;
 import io.barnabas.registry.service.NewSchema;
 import io.barnabas.registry.service.Registrations;
+import io.barnabas.registry.service.RegistryError;
 import io.barnabas.registry.service.RegistryException;
 import io.barnabas.registry.service.SchemaTexts;
 import io.barnabas.registry.service.Schemas;
@@ -114,7 +115,7 @@ final class SubjectRoutes {
         List<String> keys = call.parameters("key");
         List<String> values = call.parameters("value");
         if (keys.size() != values.size()) {
-            throw new RegistryException(400, "Each key needs a value");
+            throw new RegistryException(RegistryError.BAD_REQUEST, "Each key needs a value");
         }
         Map<String, String> properties = new HashMap<>();
         for (int i = 0; i < keys.size(); i++) {
@@ -196,7 +197,7 @@ final class SubjectRoutes {
         try {
             reasons = registrations.reasonsAgainst(subject(call), SchemaJson.read(call), previous);
         } catch (RegistryException e) {
-            if (!isVerbose || e.code() != 42201) {
+            if (!isVerbose || e.error() != RegistryError.INVALID_SCHEMA) {
                 throw e;
             }
             reasons = List.of(e.getMessage());

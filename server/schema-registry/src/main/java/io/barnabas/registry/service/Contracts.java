@@ -20,7 +20,8 @@ public final class Contracts {
                 || !isMap(metadata.path("properties"), JsonNode::isValueNode)
                 || !isList(metadata.path("sensitive"))) {
             throw new RegistryException(
-                    422, "Metadata has a list of tags for each path, a text for each property, and a list sensitive");
+                    RegistryError.UNPROCESSABLE_CONTENT,
+                    "Metadata has a list of tags for each path, a text for each property, and a list sensitive");
         }
         if (!isMap(ruleSet, any -> true)) {
             throw invalidRules("it must be an object");
@@ -69,6 +70,6 @@ public final class Contracts {
     }
 
     private static RegistryException invalidRules(String reason) {
-        return new RegistryException(42210, "Invalid rule set: " + reason);
+        return new RegistryException(RegistryError.INVALID_RULE_SET, "Invalid rule set: " + reason);
     }
 }

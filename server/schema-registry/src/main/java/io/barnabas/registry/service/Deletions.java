@@ -41,10 +41,14 @@ public final class Deletions {
         }
         String name = "Subject '" + subject + "' Version " + version.version();
         if (permanently && !version.isDeleted()) {
-            throw new RegistryException(40407, name + " was not deleted first before being permanently deleted");
+            throw new RegistryException(
+                    RegistryError.VERSION_NOT_SOFT_DELETED,
+                    name + " was not deleted first before being permanently deleted");
         }
         if (!permanently && version.isDeleted()) {
-            throw new RegistryException(40406, name + " was soft deleted.Set permanent=true to delete permanently");
+            throw new RegistryException(
+                    RegistryError.VERSION_SOFT_DELETED,
+                    name + " was soft deleted.Set permanent=true to delete permanently");
         }
         throwIfReferenced(state, version, permanently);
         List<Change> changes = new ArrayList<>();
@@ -61,7 +65,7 @@ public final class Deletions {
     private static void throwIfReferenced(RegistryState state, SchemaVersion version, boolean permanently) {
         if (!state.referencing(version, permanently).isEmpty()) {
             throw new RegistryException(
-                    42206,
+                    RegistryError.STILL_REFERENCED,
                     "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + version.subject()
                             + ",version=" + version.version() + "}.");
         }
@@ -96,11 +100,13 @@ public final class Deletions {
                 all.stream().filter(version -> !version.isDeleted()).toList();
         if (permanently && !live.isEmpty()) {
             throw new RegistryException(
-                    40405, "Subject '" + subject + "' was not deleted first before being permanently deleted");
+                    RegistryError.SUBJECT_NOT_SOFT_DELETED,
+                    "Subject '" + subject + "' was not deleted first before being permanently deleted");
         }
         if (!permanently && live.isEmpty()) {
             throw new RegistryException(
-                    40404, "Subject '" + subject + "' was soft deleted.Set permanent=true to delete permanently");
+                    RegistryError.SUBJECT_SOFT_DELETED,
+                    "Subject '" + subject + "' was soft deleted.Set permanent=true to delete permanently");
         }
         List<SchemaVersion> deleted = permanently ? all : live;
         deleted.forEach(version -> throwIfReferenced(state, version, permanently));

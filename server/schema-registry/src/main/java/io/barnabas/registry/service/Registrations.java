@@ -45,7 +45,8 @@ public final class Registrations {
         if (subject.isContext()
                 || subject.name().equals(INVALID_SUBJECTS)
                 || subject.name().chars().anyMatch(Character::isISOControl)) {
-            throw new RegistryException(42208, "The specified subject '" + subject + "' is not valid");
+            throw new RegistryException(
+                    RegistryError.INVALID_SUBJECT, "The specified subject '" + subject + "' is not valid");
         }
         Content content = schema.content();
         Contract sent = content.contract();
@@ -129,7 +130,8 @@ public final class Registrations {
             // it.
             store.write(() -> new Store.Decision<>(List.of(Change.remove(registered)), null));
         }
-        throw new RegistryException(50001, "Another registry gives the same ids. Only one may be the leader.");
+        throw new RegistryException(
+                RegistryError.STORE_ERROR, "Another registry gives the same ids. Only one may be the leader.");
     }
 
     private Store.Decision<SchemaVersion> decide(Subject subject, NewSchema schema) {
@@ -153,7 +155,7 @@ public final class Registrations {
         List<String> reasons = compatibility.reasonsAgainst(draft, store.read(state -> state.liveVersions(subject)));
         if (!reasons.isEmpty()) {
             throw new RegistryException(
-                    409,
+                    RegistryError.INCOMPATIBLE_SCHEMA,
                     "Schema being registered is incompatible with an earlier schema for subject \"" + subject
                             + "\", details: " + reasons);
         }

@@ -5,43 +5,35 @@ import io.barnabas.registry.model.Subject;
 /** A request that cannot be fulfilled, with the code and the message that clients of Confluent's registry know. */
 public final class RegistryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final int CODES_PER_STATUS = 100;
-    private static final int MAX_STATUS = 599;
 
-    private final int code;
+    private final RegistryError error;
 
-    /** @param code an HTTP status, or one with two more digits */
-    public RegistryException(int code, String message) {
+    public RegistryException(RegistryError error, String message) {
         super(message, null, false, false);
-        this.code = code;
+        this.error = error;
     }
 
-    public int code() {
-        return code;
-    }
-
-    /** The HTTP status of the response. */
-    public int status() {
-        return code > MAX_STATUS ? code / CODES_PER_STATUS : code;
+    public RegistryError error() {
+        return error;
     }
 
     public static RegistryException subjectNotFound(Subject subject) {
-        return new RegistryException(40401, "Subject '" + subject + "' not found.");
+        return new RegistryException(RegistryError.SUBJECT_NOT_FOUND, "Subject '" + subject + "' not found.");
     }
 
     public static RegistryException versionNotFound(Object version) {
-        return new RegistryException(40402, "Version " + version + " not found.");
+        return new RegistryException(RegistryError.VERSION_NOT_FOUND, "Version " + version + " not found.");
     }
 
     public static RegistryException schemaNotFound(Object id) {
-        return new RegistryException(40403, "Schema " + id + " not found");
+        return new RegistryException(RegistryError.SCHEMA_NOT_FOUND, "Schema " + id + " not found");
     }
 
     static RegistryException invalidSchema(String message) {
-        return new RegistryException(42201, message);
+        return new RegistryException(RegistryError.INVALID_SCHEMA, message);
     }
 
     static RegistryException notPermitted(String message) {
-        return new RegistryException(42205, message);
+        return new RegistryException(RegistryError.NOT_PERMITTED, message);
     }
 }

@@ -121,7 +121,7 @@ public final class Schemas {
     /** The error for a subject that lacks a schema, or does not exist. */
     public RegistryException notFoundIn(Subject subject, boolean includeDeleted) {
         return isKnown(subject, includeDeleted)
-                ? new RegistryException(40403, "Schema not found")
+                ? new RegistryException(RegistryError.SCHEMA_NOT_FOUND, "Schema not found")
                 : RegistryException.subjectNotFound(subject);
     }
 

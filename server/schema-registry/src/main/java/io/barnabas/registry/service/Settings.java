@@ -75,7 +75,8 @@ public final class Settings {
         ObjectNode own = store.read(state -> state.config(scope));
         if (own == null) {
             throw new RegistryException(
-                    40408, "Subject '" + scope + "' does not have subject-level compatibility configured");
+                    RegistryError.COMPATIBILITY_NOT_SET,
+                    "Subject '" + scope + "' does not have subject-level compatibility configured");
         }
         return store.read(state -> withLevel(state, scope, own));
     }
@@ -107,7 +108,7 @@ public final class Settings {
         if (level != null && !level.isNull()) {
             CompatibilityLevel parsed = Config.level(level.asText())
                     .orElseThrow(() -> new RegistryException(
-                            42203,
+                            RegistryError.INVALID_COMPATIBILITY,
                             "Invalid compatibility level. Valid values are none, backward, forward, full,"
                                     + " backward_transitive, forward_transitive, and full_transitive"));
             changes.put(Config.LEVEL, parsed.name());
@@ -169,7 +170,8 @@ public final class Settings {
 
     private static void require(boolean isValid, String name, JsonNode value, String rule) {
         if (!isValid && !value.isNull()) {
-            throw new RegistryException(422, "The setting " + name + " cannot be " + value + ": " + rule);
+            throw new RegistryException(
+                    RegistryError.UNPROCESSABLE_CONTENT, "The setting " + name + " cannot be " + value + ": " + rule);
         }
     }
 
@@ -192,7 +194,8 @@ public final class Settings {
     public Mode mode(Subject scope, boolean orInherited) {
         Mode own = store.read(state -> orInherited ? state.modeFor(scope) : state.mode(scope));
         if (own == null && !scope.equals(Subject.GLOBAL)) {
-            throw new RegistryException(40409, "Subject '" + scope + "' does not have subject-level mode configured");
+            throw new RegistryException(
+                    RegistryError.MODE_NOT_SET, "Subject '" + scope + "' does not have subject-level mode configured");
         }
         return own == null ? Mode.READWRITE : own;
     }
@@ -202,7 +205,8 @@ public final class Settings {
         Optional<Mode> mode = Mode.forName(name);
         if (mode.isEmpty()) {
             throw new RegistryException(
-                    42204, "Invalid mode. Valid values are READWRITE, READONLY, READONLY_OVERRIDE, and IMPORT.");
+                    RegistryError.INVALID_MODE,
+                    "Invalid mode. Valid values are READWRITE, READONLY, READONLY_OVERRIDE, and IMPORT.");
         }
         throwIfFixed();
         store.write(() -> store.read(state -> decideMode(state, scope, mode.get(), force)));

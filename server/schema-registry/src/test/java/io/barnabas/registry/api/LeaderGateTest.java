@@ -35,7 +35,7 @@ class LeaderGateTest {
                     assertThrows(RegistryException.class, () -> gate.only(null).handle(call));
 
             // Then
-            assertEquals(50003, failure.code());
+            assertEquals(50003, failure.error().code());
             assertTrue(failure.getMessage().contains("another leader was elected"), failure.getMessage());
         }
     }
