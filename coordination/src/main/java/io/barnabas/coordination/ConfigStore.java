@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** Dynamic configuration of topics, brokers, users, clients and ips ({@code /config}). */
+/**
+ * Dynamic configuration of topics, brokers, users, clients and ips ({@code /config}). Futures fail with a {@link
+ * CoordinationException} if the store refuses a request or does not answer.
+ */
 public interface ConfigStore {
     /** Receives every change, including this broker's own. It is called on the store's thread and must only enqueue. */
     @FunctionalInterface
@@ -37,7 +40,7 @@ public interface ConfigStore {
      * Changes the overrides of a resource and notifies all brokers. After a concurrent write, the change is applied
      * again, so it must depend on its argument only. An exception from it fails the future.
      *
-     * @return the overrides written
+     * @return the overrides written; also fails if concurrent writes win too often
      */
     CompletableFuture<Map<String, String>> alter(ConfigEntity entity, UnaryOperator<Map<String, String>> change);
 

@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The offsets that consumers before Kafka 0.8.2 keep in the store ({@code /consumers}). Version 0 of OffsetCommit and OffsetFetch
- * uses them. Futures complete on the store's thread.
+ * uses them. Futures complete on the store's thread. They fail with a {@link CoordinationException} if the store refuses a
+ * request or does not answer.
  */
 public interface ConsumerOffsets {
     /** The offset, empty when there is none. */

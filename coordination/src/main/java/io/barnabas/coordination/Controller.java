@@ -39,7 +39,7 @@ public interface Controller {
      *
      * @param partitions which; null means all
      * @param unclean whether a replica out of sync may be elected when no other is left
-     * @return the outcome by partition: null means elected, else why not
+     * @return the outcome by partition: null means elected, else why not. Fails with NOT_CONTROLLER while not active
      */
     CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(
             @Nullable Set<TopicPartition> partitions, boolean unclean);

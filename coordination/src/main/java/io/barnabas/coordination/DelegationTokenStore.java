@@ -29,7 +29,8 @@ public interface DelegationTokenStore {
      *
      * @param change gets the stored token and returns the new one, both empty for none. After a concurrent write, it is
      *     applied again, so it must depend on its argument only. An exception from it fails the future.
-     * @return the token as it is now
+     * @return the token as it is now; fails with a {@link CoordinationException} if the store refuses the write or does
+     *     not answer, or if concurrent writes win too often
      */
     CompletableFuture<Optional<DelegationToken>> alter(String tokenId, UnaryOperator<Optional<DelegationToken>> change);
 }

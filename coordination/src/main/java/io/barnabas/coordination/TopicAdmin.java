@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Creates, extends and deletes topics in the store. A future completes when the store has the change. Brokers learn of
  * it later through UpdateMetadata. Errors for clients are {@link io.barnabas.common.protocol.ApiException}s (the
- * future's cause) with Apache Kafka's messages.
+ * future's cause) with Apache Kafka's messages. REQUEST_TIMED_OUT means that the store did not answer, or that
+ * the topic was changed at the same time.
  */
 public interface TopicAdmin {
     /**
