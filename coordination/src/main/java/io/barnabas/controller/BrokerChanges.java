@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.message.ControlledShutdownResponseData.RemainingPartition;
@@ -110,7 +112,7 @@ final class BrokerChanges {
             return new Decision(observed, List.of(new Notice.LiveBrokersChanged()), List.of());
         }
         List<Notice> notices = new ArrayList<>();
-        came.forEach(id -> notices.add(new Notice.BrokerReachable(after.get(id))));
+        came.forEach(id -> notices.add(new Notice.BrokerReachable(requireNonNull(after.get(id)))));
         return new Decision(observed, notices, List.of(new BrokerStartup(came)));
     }
 

@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EncodedUpdateMetadata;
@@ -129,7 +131,9 @@ public final class ControllerBrokerRequestBatch {
     List<ControllerEffect> effects() {
         List<ControllerEffect> effects = new ArrayList<>(membership);
         // This comes first. A replica that still fetches when its leader has the next epoch would log an error.
-        stopsOnly().forEach(broker -> effects.addAll(requests.stopReplica(broker, stops.remove(broker.id()))));
+        stopsOnly()
+                .forEach(broker ->
+                        effects.addAll(requests.stopReplica(broker, requireNonNull(stops.remove(broker.id())))));
         EncodedUpdateMetadata all = fullState.isEmpty() ? null : requests.fullMetadata();
         EncodedUpdateMetadata some = metadata.isEmpty() && !tellLiveBrokers ? null : requests.metadata(metadata);
         for (BrokerRegistration broker : context.liveOrShuttingDownBrokers().values()) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A change that the controller learns of, or a request to it. */
 public sealed interface ControllerEvent {
@@ -140,7 +141,7 @@ public sealed interface ControllerEvent {
     }
 
     /** A client requests elections. Null partitions stand for all. */
-    record ReplicaLeaderElection(Set<TopicPartition> partitions, boolean unclean) implements ControllerEvent {
+    record ReplicaLeaderElection(@Nullable Set<TopicPartition> partitions, boolean unclean) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
             return controller.elections.onElection(this);

@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -109,7 +111,7 @@ final class LeaderElections {
         }
         Set<TopicPartition> candidates = new TreeSet<>();
         elsewhere.forEach((broker, partitions) -> {
-            if (partitions.size() / (double) preferring.get(broker) > imbalancePercentage / PERCENT) {
+            if (partitions.size() / (double) requireNonNull(preferring.get(broker)) > imbalancePercentage / PERCENT) {
                 candidates.addAll(partitions);
             }
         });

@@ -147,13 +147,6 @@ final class PartitionStateMachine {
                 .map(now::newLeader));
     }
 
-    /** Whether the preferred leader could lead now. */
-    boolean canPreferredReplicaLead(TopicPartition partition) {
-        return context.registration(partition)
-                .flatMap(r -> preferredLeader(partition, r.leaderAndIsr()))
-                .isPresent();
-    }
-
     private Optional<Integer> preferredLeader(TopicPartition partition, LeaderAndIsr now) {
         return Election.preferredReplica(
                 context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition));

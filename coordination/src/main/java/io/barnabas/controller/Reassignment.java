@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -148,8 +150,8 @@ final class Reassignment {
         if (!noLegacy.isEmpty()) {
             records.add(new ControllerRecord.LegacyReassignmentsDropped(noLegacy));
         }
-        records.addAll(
-                states.changes(changed, (partition, now) -> Optional.of(begun(now, begun.get(partition), partition))));
+        records.addAll(states.changes(
+                changed, (partition, now) -> Optional.of(begun(now, requireNonNull(begun.get(partition)), partition))));
         return new Decision(records, beginNotices(begun, changed, dropped), followUps(begun.keySet(), unborn));
     }
 
@@ -169,8 +171,9 @@ final class Reassignment {
             Set<TopicPartition> changed,
             Set<PartitionAndReplica> dropped) {
         Set<PartitionAndReplica> added = new HashSet<>();
-        changed.forEach(partition ->
-                begun.get(partition).addingReplicas().forEach(r -> added.add(new PartitionAndReplica(partition, r))));
+        changed.forEach(partition -> requireNonNull(begun.get(partition))
+                .addingReplicas()
+                .forEach(r -> added.add(new PartitionAndReplica(partition, r))));
         return List.of(
                 new Notice.LeadershipChanged(changed, false),
                 new Notice.ReplicasAdded(added),

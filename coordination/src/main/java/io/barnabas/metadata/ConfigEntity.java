@@ -1,6 +1,7 @@
 package io.barnabas.metadata;
 
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that carries dynamic configuration: a topic, a broker, a user, a client id, an ip.
@@ -69,7 +70,7 @@ public record ConfigEntity(String path) {
      *
      * @return null for {@link #DEFAULT}
      */
-    public static String plainName(String encoded) {
+    public static @Nullable String plainName(String encoded) {
         return encoded.equals(DEFAULT) ? null : Sanitizer.desanitize(encoded);
     }
 

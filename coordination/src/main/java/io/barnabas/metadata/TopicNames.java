@@ -1,5 +1,7 @@
 package io.barnabas.metadata;
 
+import org.jspecify.annotations.Nullable;
+
 /** Checks topic names. */
 public final class TopicNames {
     /** The longest name, in characters. */
@@ -13,7 +15,7 @@ public final class TopicNames {
     }
 
     /** Apache Kafka's words for what is wrong with the name, null when nothing is. */
-    public static String whyInvalid(String name) {
+    public static @Nullable String whyInvalid(String name) {
         if (name.isEmpty()) {
             return "Topic name is invalid: the empty string is not allowed";
         }

@@ -12,6 +12,7 @@ import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.MigrationZNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The election through {@code /controller}. One transaction creates this node and increments {@code /controller_epoch}.
@@ -44,13 +45,13 @@ final class ControllerElection {
     }
 
     /** @param watch fires when the controller changes after this */
-    CompletableFuture<Outcome> elect(Watch watch) {
+    CompletableFuture<Outcome> elect(@Nullable Watch watch) {
         return store.exists(ControllerZNode.PATH, watch)
                 .thenCompose(stat -> stat.isPresent() ? current() : migration());
     }
 
     /** Whether this session still holds the controller's node; watches it further. */
-    CompletableFuture<Boolean> isStillOurs(Watch watch) {
+    CompletableFuture<Boolean> isStillOurs(@Nullable Watch watch) {
         return store.exists(ControllerZNode.PATH, watch)
                 .thenApply(stat -> stat.isPresent() && stat.get().ephemeralOwner() == store.sessionId());
     }

@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ final class ControllerEventManager {
     private final ScheduledExecutorService loop;
     private final AtomicInteger requests = new AtomicInteger();
     /** The thread that runs an event now, null between events. */
-    private volatile Thread running;
+    private volatile @Nullable Thread running;
 
     private volatile boolean closed;
 

@@ -116,6 +116,7 @@ final class ControllerTerm {
             Time time,
             ControllerMetrics metrics) {}
 
+    @SuppressWarnings("NullAway.Init") // The parts are created by each load, and no event runs before the first.
     ControllerTerm(
             Dependencies dependencies,
             ControllerConfig config,

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsResponseData;
@@ -56,7 +58,7 @@ final class ReassignmentMessages {
             ReassignableTopicResponse answers = new ReassignableTopicResponse().setName(topic.name());
             topic.partitions().forEach(partition -> {
                 Optional<ApiException> refusal =
-                        verdicts.get(new TopicPartition(topic.name(), partition.partitionIndex()));
+                        requireNonNull(verdicts.get(new TopicPartition(topic.name(), partition.partitionIndex())));
                 answers.partitions()
                         .add(new ReassignablePartitionResponse()
                                 .setPartitionIndex(partition.partitionIndex())

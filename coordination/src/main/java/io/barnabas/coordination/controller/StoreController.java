@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,7 @@ public final class StoreController implements Controller {
     private final ControllerElection election;
     private final ControllerEventManager events;
     private final Standby standby;
-    private volatile ControllerTerm term;
+    private volatile @Nullable ControllerTerm term;
     private volatile boolean active;
     private volatile int activeControllerId = -1;
     private String lastRefusal = "";
@@ -179,20 +180,15 @@ public final class StoreController implements Controller {
 
     @Override
     public CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(
-            Set<TopicPartition> partitions, boolean unclean) {
+            @Nullable Set<TopicPartition> partitions, boolean unclean) {
         var event = new ControllerEvent.ReplicaLeaderElection(partitions, unclean);
-        CompletableFuture<Map<TopicPartition, ApiException>> answer = request(
-                null,
+        CompletableFuture<Optional<Map<TopicPartition, ApiException>>> answer = request(
+                Optional.empty(),
                 r -> r.submit(event, kafka -> {
-                    var verdicts = kafka.electionVerdicts(event);
+                    var verdicts = Optional.of(kafka.electionVerdicts(event));
                     return () -> verdicts;
                 }));
-        return answer.thenApply(verdicts -> {
-            if (verdicts == null) {
-                throw new ApiException(Errors.NOT_CONTROLLER);
-            }
-            return verdicts;
-        });
+        return answer.thenApply(verdicts -> verdicts.orElseThrow(() -> new ApiException(Errors.NOT_CONTROLLER)));
     }
 
     @Override
@@ -310,7 +306,7 @@ public final class StoreController implements Controller {
     }
 
     /** Returns a new watch on the controller's znode, or null if one is already set. */
-    private Watch watch() {
+    private @Nullable Watch watch() {
         if (watched) {
             return null;
         }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 final class UnansweredRequests {
     private final Map<Integer, Deque<SendRequest>> byBroker = new TreeMap<>();
     /** Brokers share the encoded metadata, so it counts once. */
-    private final Map<byte[], Integer> references = new IdentityHashMap<>();
+    private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
 
     private long bytes;
 

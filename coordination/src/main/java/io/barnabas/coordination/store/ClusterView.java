@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the cluster's state that topic administration needs. It is read in two round trips.
@@ -63,7 +64,7 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
 
     /** The registration of one broker; empty if there is none, or if it cannot be read. */
     public static CompletableFuture<Optional<BrokerRegistration>> broker(
-            MetadataStore store, int id, MetadataStore.Watch watch) {
+            MetadataStore store, int id, MetadataStore.@Nullable Watch watch) {
         return Futures.optional(store.get(BrokerIdZNode.path(id), watch))
                 .thenApply(found -> found.flatMap(node -> decode(id, node)));
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /brokers/topics/T/partitions/N/state}: who leads a partition. Its version is the partition epoch. */
 public final class TopicPartitionZNode {
@@ -55,7 +56,7 @@ public final class TopicPartitionZNode {
     }
 
     /** @param version version of the znode */
-    public static PartitionRegistration decode(TopicPartition partition, byte[] data, int version) {
+    public static PartitionRegistration decode(TopicPartition partition, byte @Nullable [] data, int version) {
         Fields fields = Fields.of(statePath(partition), data);
         LeaderAndIsr leaderAndIsr = new LeaderAndIsr(
                 fields.integer("leader"),

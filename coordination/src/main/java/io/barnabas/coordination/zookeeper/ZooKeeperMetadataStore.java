@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.Futures;
@@ -60,7 +62,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<Node> get(String path, Watch watch) {
+    public CompletableFuture<Node> get(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -168,7 +170,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<Optional<Stat>> exists(String path, Watch watch) {
+    public CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -182,7 +184,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
-    public CompletableFuture<List<String>> children(String path, Watch watch) {
+    public CompletableFuture<List<String>> children(String path, @Nullable Watch watch) {
         return session.send(
                 path,
                 Delivery.REPEATED,
@@ -283,7 +285,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof MetadataStoreException failure
                     ? failure
-                    : new CoordinationException(e.getCause().getMessage(), e);
+                    : new CoordinationException(requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
             throw new MetadataStoreException(
                     MetadataStoreException.Code.CONNECTION_LOSS,
@@ -299,7 +301,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         return path.equals("/") && !chroot.isEmpty() ? chroot : chroot + path;
     }
 
-    private Watcher watcher(String path, Watch watch) {
+    private @Nullable Watcher watcher(String path, @Nullable Watch watch) {
         return watch == null ? null : session.watcher(() -> watch.onChange(path));
     }
 

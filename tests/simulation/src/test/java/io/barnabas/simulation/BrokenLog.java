@@ -25,6 +25,11 @@ class BrokenLog implements PartitionLog {
     }
 
     @Override
+    public void setRetentionListener(Runnable listener) {
+        log.setRetentionListener(listener);
+    }
+
+    @Override
     public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
         return log.appendAsLeader(records, leaderEpoch, context);
     }

@@ -111,7 +111,7 @@ public interface PartitionLog {
     void maybeIncrementLogStartOffset(long offset);
 
     /** Sets the listener that runs after retention has moved the log start offset, on any thread. It must not block. */
-    default void setRetentionListener(Runnable listener) {}
+    void setRetentionListener(Runnable listener);
 
     /** min.insync.replicas of the topic. */
     int minInSyncReplicas();

@@ -16,6 +16,9 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public void setRetentionListener(Runnable listener) {}
+
+    @Override
     public boolean appendsMayBlock() {
         return slowDisk != null;
     }

@@ -88,6 +88,10 @@ public final class SimLog implements PartitionLog {
         return files.directory;
     }
 
+    /** Retention is not simulated. */
+    @Override
+    public void setRetentionListener(Runnable listener) {}
+
     @Override
     public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
         disk.throwIfAppendFails(files, records);
