@@ -83,7 +83,7 @@ class LargeClusterTest {
         assertEquals(small, manyPartitions);
         assertEquals(small.storeRequests(), manyBrokers.storeRequests());
         // Each of three requests lists 35 more brokers, at 28 bytes each.
-        assertEquals(3 * 35 * 28, manyBrokers.encodedBytes() - small.encodedBytes(), 100);
+        assertEquals(3 * 35 * 28.0, manyBrokers.encodedBytes() - small.encodedBytes(), 100);
         assertTrue(manyReplicas.storeRequests() > small.storeRequests());
         assertTrue(manyReplicas.encodedBytes() > 5 * small.encodedBytes());
     }

@@ -16,6 +16,7 @@ import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
@@ -178,8 +179,10 @@ class ChangesTest {
                 .setTopicStates(List.of(new UpdateMetadataTopicState()
                         .setTopicName("orders")
                         .setTopicId(Uuid.randomUuid())
-                        .setPartitionStates(
-                                cluster.metadata.image().topic("orders").partitions()))));
+                        .setPartitionStates(List.of(new UpdateMetadataPartitionState()
+                                .setLeader(1)
+                                .setReplicas(List.of(1))
+                                .setIsr(List.of(1)))))));
 
         assertRefused("created again", confirm(preview));
     }

@@ -23,7 +23,8 @@ public final class FakeMetadata {
     }
 
     /** Adds a partition. */
-    public FakeMetadata with(String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr) {
+    public FakeMetadata with(
+            String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, Integer... offline) {
         MetadataImage image = cache.image();
         cache.update(new UpdateMetadataRequestData()
                 .setControllerId(image.controllerId())
@@ -37,7 +38,8 @@ public final class FakeMetadata {
                                 .setPartitionIndex(partition)
                                 .setLeader(leader)
                                 .setReplicas(replicas)
-                                .setIsr(isr))))));
+                                .setIsr(isr)
+                                .setOfflineReplicas(List.of(offline)))))));
         return this;
     }
 

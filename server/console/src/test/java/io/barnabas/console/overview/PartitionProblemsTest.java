@@ -107,10 +107,8 @@ class PartitionProblemsTest {
     @Test
     void shouldNotCountOnAReplicaWhoseDiskHasFailed() {
         FakeMetadata metadata = new FakeMetadata(1, 1, 2)
-                .with("orders", 0, -1, List.of(1), List.of(1))
-                .with("orders", 1, 2, List.of(2, 1), List.of(2));
-        metadata.image().partition("orders", 0).setOfflineReplicas(List.of(1));
-        metadata.image().partition("orders", 1).setOfflineReplicas(List.of(1));
+                .with("orders", 0, -1, List.of(1), List.of(1), 1)
+                .with("orders", 1, 2, List.of(2, 1), List.of(2), 1);
 
         List<Problem> problems = find(metadata, 1);
 
