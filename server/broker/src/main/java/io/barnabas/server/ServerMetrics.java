@@ -1,6 +1,5 @@
 package io.barnabas.server;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Info;
@@ -8,6 +7,7 @@ import io.barnabas.common.metrics.Metric;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Readings;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.metrics.PartitionMetric;
 import java.io.IOException;
 import java.io.UncheckedIOException;

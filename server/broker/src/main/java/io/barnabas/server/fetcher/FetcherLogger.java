@@ -1,8 +1,8 @@
 package io.barnabas.server.fetcher;
 
-import io.barnabas.cluster.FollowerLog.Truncation;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.FollowerLog.Truncation;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.storage.log.DiskFullException;
 import java.util.LinkedHashSet;

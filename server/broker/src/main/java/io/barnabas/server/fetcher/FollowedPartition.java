@@ -1,6 +1,5 @@
 package io.barnabas.server.fetcher;
 
-import io.barnabas.cluster.FollowerLog;
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -9,6 +8,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
+import io.barnabas.partition.FollowerLog;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 

@@ -2,7 +2,6 @@ package io.barnabas.server.handler;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.cluster.LogReadInfo;
 import io.barnabas.common.ClientText;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
@@ -20,6 +19,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
+import io.barnabas.partition.LogReadInfo;
 import io.barnabas.server.fetch.FetchContext;
 import io.barnabas.server.fetch.FetchSession;
 import io.barnabas.server.fetch.FetchSessions;

@@ -2,7 +2,6 @@ package io.barnabas.server.handler;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -16,6 +15,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.OffsetQuery;

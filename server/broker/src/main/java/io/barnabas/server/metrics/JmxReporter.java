@@ -1,12 +1,12 @@
 package io.barnabas.server.metrics;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Metric;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
+import io.barnabas.partition.Partition;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

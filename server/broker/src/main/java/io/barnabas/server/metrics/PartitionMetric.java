@@ -1,8 +1,8 @@
 package io.barnabas.server.metrics;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.metrics.MetricName;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.function.ToLongFunction;

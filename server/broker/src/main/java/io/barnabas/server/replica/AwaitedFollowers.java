@@ -1,9 +1,9 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
-import io.barnabas.cluster.Replica;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.Replica;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,9 +1,9 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.ReadPosition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.ReadPosition;
 import io.barnabas.storage.log.FetchIsolation;
 
 /**

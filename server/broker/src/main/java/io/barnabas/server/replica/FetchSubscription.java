@@ -1,6 +1,6 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Replica;
+import io.barnabas.partition.Replica;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

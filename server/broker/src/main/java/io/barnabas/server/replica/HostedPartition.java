@@ -1,10 +1,10 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.FollowerFetch;
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.FollowerFetch;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;

@@ -1,17 +1,17 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.FollowerFetch;
-import io.barnabas.cluster.InSyncSet;
-import io.barnabas.cluster.IsrProposal;
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
-import io.barnabas.cluster.Replica;
 import io.barnabas.common.Failures;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.partition.FollowerFetch;
+import io.barnabas.partition.InSyncSet;
+import io.barnabas.partition.IsrProposal;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

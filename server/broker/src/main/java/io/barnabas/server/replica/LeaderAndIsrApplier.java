@@ -1,11 +1,5 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Follower;
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.LeaderAndIsrState;
-import io.barnabas.cluster.Offline;
-import io.barnabas.cluster.Partition;
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -16,6 +10,12 @@ import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrPartition
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicError;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Follower;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.Offline;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;

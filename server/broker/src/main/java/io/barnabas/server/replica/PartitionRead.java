@@ -1,7 +1,7 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.LogReadInfo;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.LogReadInfo;
 
 /**
  * The result of reading one partition for a fetch.

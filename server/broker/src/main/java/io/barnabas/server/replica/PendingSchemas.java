@@ -1,10 +1,10 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.partition.Leader;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.RecordValidationException;

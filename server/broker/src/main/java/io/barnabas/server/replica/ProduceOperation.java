@@ -1,7 +1,7 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.validation.SchemaIds;

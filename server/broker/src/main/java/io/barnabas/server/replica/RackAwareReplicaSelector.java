@@ -1,9 +1,9 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Replica;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Replica;
 
 /**
  * Selects an in-sync replica in the consumer's rack that has the requested offset (KIP-392): the one with the highest

@@ -1,9 +1,9 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.TopicNames;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;

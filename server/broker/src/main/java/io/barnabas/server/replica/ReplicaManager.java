@@ -1,6 +1,5 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -14,6 +13,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
 import java.util.Map;

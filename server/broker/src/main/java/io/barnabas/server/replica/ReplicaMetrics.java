@@ -1,9 +1,9 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Offline;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Offline;
 import io.barnabas.server.metrics.PartitionMetric;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.function.Predicate;

@@ -1,12 +1,12 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.LogReadInfo;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.LogReadInfo;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.StopReplicaRequestData;
@@ -13,6 +12,7 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.partition.Partition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

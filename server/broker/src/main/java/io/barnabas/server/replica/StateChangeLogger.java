@@ -1,11 +1,11 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Follower;
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
+import io.barnabas.partition.Follower;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.PartitionState;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
@@ -8,6 +7,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
 import java.util.Collection;

@@ -1,8 +1,5 @@
 package io.barnabas.server.fetcher;
 
-import io.barnabas.cluster.InMemoryLog;
-import io.barnabas.cluster.LeaderAndIsrState;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
@@ -16,6 +13,9 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.partition.InMemoryLog;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.config.ReplicationConfig;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;

@@ -7,12 +7,12 @@ import static io.barnabas.server.fetcher.FetcherFixture.response;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.barnabas.cluster.Batches;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.Batches;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package io.barnabas.server.fetcher;
 
-import io.barnabas.cluster.LeaderAndIsrState;
-import io.barnabas.cluster.LogReadInfo;
-import io.barnabas.cluster.ReadPosition;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -21,6 +18,9 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.LogReadInfo;
+import io.barnabas.partition.ReadPosition;
 import io.barnabas.server.replica.LogManagerLogs;
 import io.barnabas.server.replica.ManualLoop;
 import io.barnabas.server.replica.TopicOverrides;

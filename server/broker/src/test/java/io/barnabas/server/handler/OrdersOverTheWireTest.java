@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -31,6 +30,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.partition.Leader;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;

@@ -1,10 +1,10 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.InMemoryLog;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.InMemoryLog;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -15,6 +14,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataEndpoint;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.partition.Leader;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.handler.RequestQuota;

@@ -3,7 +3,6 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -15,6 +14,7 @@ import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.partition.Leader;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.ArrayList;
 import java.util.List;

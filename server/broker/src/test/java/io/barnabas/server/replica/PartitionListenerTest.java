@@ -2,8 +2,8 @@ package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.cluster.Batches;
 import io.barnabas.common.message.StopReplicaRequestData;
+import io.barnabas.partition.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.cluster.Batches;
-import io.barnabas.cluster.InMemoryLog;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -11,6 +9,8 @@ import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionS
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrTopicState;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Batches;
+import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.FetchIsolation;

@@ -3,13 +3,13 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.barnabas.cluster.Batches;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaPartitionState;
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaTopicState;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Batches;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.validation.RecordValidationException;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.barnabas.cluster.Follower;
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
@@ -13,6 +11,8 @@ import io.barnabas.common.message.StopReplicaRequestData.StopReplicaPartitionSta
 import io.barnabas.common.message.StopReplicaRequestData.StopReplicaTopicState;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Follower;
+import io.barnabas.partition.Leader;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.barnabas.console.metrics;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.console.metrics.Family.Type;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.metrics.PartitionMetric;
 import java.util.ArrayList;
 import java.util.List;

@@ -21,7 +21,7 @@ class LayersTest {
         "io.barnabas.common.record..",
         "io.barnabas.metadata..",
         "io.barnabas.controller..",
-        "io.barnabas.cluster..",
+        "io.barnabas.partition..",
         "io.barnabas.coordinator..",
         "io.barnabas.storage.compaction..",
     };
@@ -117,7 +117,7 @@ class LayersTest {
                         "io.barnabas.controller..",
                         "io.barnabas.metadata..",
                         "io.barnabas.storage..",
-                        "io.barnabas.cluster..",
+                        "io.barnabas.partition..",
                         "io.barnabas.coordinator..")
                 .check(product);
         noClasses()
@@ -125,11 +125,11 @@ class LayersTest {
                 .resideInAnyPackage("io.barnabas.coordination..", "io.barnabas.controller..", "io.barnabas.metadata..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.barnabas.server..", "io.barnabas.storage..", "io.barnabas.cluster..")
+                .resideInAnyPackage("io.barnabas.server..", "io.barnabas.storage..", "io.barnabas.partition..")
                 .check(product);
         noClasses()
                 .that()
-                .resideInAnyPackage("io.barnabas.storage..", "io.barnabas.cluster..", "io.barnabas.coordinator..")
+                .resideInAnyPackage("io.barnabas.storage..", "io.barnabas.partition..", "io.barnabas.coordinator..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.barnabas.server..", "io.barnabas.coordination..", "io.barnabas.controller..")

@@ -1,9 +1,9 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.Partition;
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.partition.Partition;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;

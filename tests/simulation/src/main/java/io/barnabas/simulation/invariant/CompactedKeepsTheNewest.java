@@ -1,8 +1,8 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.Record;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;

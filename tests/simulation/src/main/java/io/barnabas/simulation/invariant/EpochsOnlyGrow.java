@@ -1,10 +1,10 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.SimLog;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
@@ -9,6 +8,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.partition.Leader;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.LogFiles;
 import java.util.ArrayList;

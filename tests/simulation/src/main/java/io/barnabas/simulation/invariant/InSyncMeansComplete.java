@@ -1,7 +1,7 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.Leader;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.partition.Leader;
 import io.barnabas.simulation.disk.StoredBatch;
 
 /** Checks that the in-sync set in ZooKeeper contains only replicas that have all committed records. */

@@ -1,8 +1,8 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.PartitionState;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
 import java.util.List;

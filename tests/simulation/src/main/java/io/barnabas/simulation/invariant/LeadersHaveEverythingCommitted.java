@@ -1,6 +1,6 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.PartitionState;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.SimLog;
 
 /** A new leader has every committed record at its offset, and so every record that was acknowledged with acks=all. */

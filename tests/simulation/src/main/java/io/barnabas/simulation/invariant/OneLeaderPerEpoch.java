@@ -1,7 +1,7 @@
 package io.barnabas.simulation.invariant;
 
-import io.barnabas.cluster.Leader;
-import io.barnabas.cluster.PartitionState;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.SimLog;
 
 /** Checks that each leader epoch of a partition has only one leader. */

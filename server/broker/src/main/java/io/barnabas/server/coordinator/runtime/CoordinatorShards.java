@@ -1,6 +1,5 @@
 package io.barnabas.server.coordinator.runtime;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorPartition;
@@ -8,6 +7,7 @@ import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import io.barnabas.coordinator.common.TransactionalProducer;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.server.replica.PartitionListener;
 import io.barnabas.storage.producer.VerificationGuard;

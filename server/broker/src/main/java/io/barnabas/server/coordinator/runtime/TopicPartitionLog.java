@@ -1,6 +1,5 @@
 package io.barnabas.server.coordinator.runtime;
 
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatch;
@@ -8,6 +7,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.TransactionalProducer;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.OwnedPartition;
 import io.barnabas.storage.producer.VerificationGuard;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.barnabas.server.coordinator.group;
 
-import io.barnabas.cluster.InMemoryLog;
-import io.barnabas.cluster.LeaderAndIsrState;
-import io.barnabas.cluster.Partition;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -20,6 +17,9 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.partition.InMemoryLog;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.coordinator.runtime.CompactedRecords;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
 import io.barnabas.server.coordinator.runtime.RecordSerde;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.cluster.InMemoryLog;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
@@ -20,6 +19,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.coordinator.group.GroupLoadReporter;
 import java.io.IOException;
 import java.nio.ByteBuffer;

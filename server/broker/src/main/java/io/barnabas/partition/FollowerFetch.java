@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 /**
  * The state of a follower's log according to its fetch request. It has every record below the fetch offset.

@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 /** A follower's progress as its leader knows it from fetch requests. Every update replaces the whole object. */
 public final class Replica {

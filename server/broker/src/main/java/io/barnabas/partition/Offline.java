@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 /**
  * No role: the controller has not assigned one, the replica was stopped, or its log directory failed.

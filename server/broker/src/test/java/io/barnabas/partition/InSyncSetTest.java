@@ -1,8 +1,8 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
-import static io.barnabas.cluster.InSyncSet.FetchOutcome.HIGH_WATERMARK_MOVED;
-import static io.barnabas.cluster.InSyncSet.FetchOutcome.IGNORED;
-import static io.barnabas.cluster.InSyncSet.FetchOutcome.NOTED;
+import static io.barnabas.partition.InSyncSet.FetchOutcome.HIGH_WATERMARK_MOVED;
+import static io.barnabas.partition.InSyncSet.FetchOutcome.IGNORED;
+import static io.barnabas.partition.InSyncSet.FetchOutcome.NOTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;

@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;

@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

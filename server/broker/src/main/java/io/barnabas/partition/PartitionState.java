@@ -1,4 +1,4 @@
-package io.barnabas.cluster;
+package io.barnabas.partition;
 
 /**
  * The role of this broker for a partition. The controller changes it, and leader epochs only increase:
