@@ -12,7 +12,7 @@ import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.controller.LocalBroker;
+import io.barnabas.server.controlplane.LocalBroker;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.ServerConfigs;
-import io.barnabas.server.controller.LocalBroker;
+import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;

@@ -13,7 +13,7 @@ import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.QuotaConfigs;
-import io.barnabas.server.controller.LocalBroker;
+import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;

@@ -24,7 +24,7 @@ import io.barnabas.coordinator.transaction.TransactionMarker;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
-import io.barnabas.server.controller.FakeLinks;
+import io.barnabas.server.controlplane.FakeLinks;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ManualLoop;

@@ -1,4 +1,4 @@
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;

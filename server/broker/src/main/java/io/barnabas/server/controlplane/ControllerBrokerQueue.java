@@ -1,4 +1,4 @@
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Timer;

@@ -4,4 +4,4 @@
  * <p>The code is deterministic: executors and links are passed in. The controller's decisions are in
  * {@code io.barnabas.controller}, and the transport is in {@code server.network}.
  */
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;

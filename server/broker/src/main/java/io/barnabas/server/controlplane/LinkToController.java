@@ -1,4 +1,4 @@
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
@@ -12,7 +12,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.Controller;
-import io.barnabas.server.controller.ControllerFinder.Target;
+import io.barnabas.server.controlplane.ControllerFinder.Target;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.link.ControllerLink;

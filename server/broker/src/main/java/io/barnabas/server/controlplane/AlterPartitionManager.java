@@ -1,11 +1,11 @@
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.server.controller.AlterPartitionMessages.Answer;
+import io.barnabas.server.controlplane.AlterPartitionMessages.Answer;
 import io.barnabas.server.link.ControllerLink;
 import io.barnabas.server.replica.InSyncReplicas;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.barnabas.server.controller;
+package io.barnabas.server.controlplane;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
