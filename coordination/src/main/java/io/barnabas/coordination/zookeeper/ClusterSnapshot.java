@@ -4,7 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.cluster.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore.Node;

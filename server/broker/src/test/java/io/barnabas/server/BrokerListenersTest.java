@@ -9,7 +9,7 @@ import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdminConfig;
-import io.barnabas.coordination.cluster.StoreClusterCoordination;
+import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.znode.BrokerIdZNode;

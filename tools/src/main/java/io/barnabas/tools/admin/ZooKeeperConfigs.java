@@ -9,7 +9,7 @@ import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.cluster.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException.Code;

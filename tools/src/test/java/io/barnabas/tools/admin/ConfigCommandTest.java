@@ -8,7 +8,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.common.security.scram.ScramMechanism;
-import io.barnabas.coordination.cluster.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;

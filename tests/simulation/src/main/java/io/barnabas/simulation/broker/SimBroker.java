@@ -9,7 +9,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationThreads;
 import io.barnabas.coordination.TopicAdminConfig;
-import io.barnabas.coordination.cluster.StoreClusterCoordination;
+import io.barnabas.coordination.broker.StoreClusterCoordination;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;

@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;

@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordination.store.Futures;

@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import io.barnabas.coordination.RegistrationMemory;
 import java.io.IOException;

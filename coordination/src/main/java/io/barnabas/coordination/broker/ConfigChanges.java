@@ -1,4 +1,4 @@
-package io.barnabas.coordination.cluster;
+package io.barnabas.coordination.broker;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
