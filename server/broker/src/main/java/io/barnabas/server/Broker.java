@@ -34,7 +34,6 @@ import io.barnabas.server.fetcher.FetcherConfig;
 import io.barnabas.server.fetcher.LeaderFetchers;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.AutoTopicCreation;
-import io.barnabas.server.handler.CoreHandlers;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;

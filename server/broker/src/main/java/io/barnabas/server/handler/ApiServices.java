@@ -50,11 +50,11 @@ public record ApiServices(
         return current != null && current.isActive();
     }
 
-    KafkaConfig config() {
+    public KafkaConfig config() {
         return brokerConfigs.get().effective();
     }
 
-    boolean verifiesTransactions() {
+    public boolean verifiesTransactions() {
         return config().get(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE);
     }
 }

@@ -30,7 +30,7 @@ public final class AutoTopicCreation {
         this.config = config;
     }
 
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return config.topicDefaults().autoCreateEnable();
     }
 
@@ -41,7 +41,7 @@ public final class AutoTopicCreation {
      * @return the error for each topic: LEADER_NOT_AVAILABLE when it exists or is being created, otherwise the reason.
      *     Never fails.
      */
-    CompletableFuture<Map<String, Errors>> create(Collection<String> names, RequestQuota quota) {
+    public CompletableFuture<Map<String, Errors>> create(Collection<String> names, RequestQuota quota) {
         Map<String, CompletableFuture<Errors>> outcomes = new LinkedHashMap<>();
         List<NewTopic> wanted = new ArrayList<>();
         for (String name : names) {

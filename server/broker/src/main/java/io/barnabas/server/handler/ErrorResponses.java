@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Helps to write an error response that has one result for each item of the request. */
-final class ErrorResponses {
+public final class ErrorResponses {
     private ErrorResponses() {}
 
     /** Returns one result for each item, and none for a null list, which means all. */
-    static <T, R> List<R> forEach(List<T> items, Function<T, R> result) {
+    public static <T, R> List<R> forEach(List<T> items, Function<T, R> result) {
         if (items == null) {
             return new ArrayList<>();
         }

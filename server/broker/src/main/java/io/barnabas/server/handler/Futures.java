@@ -6,11 +6,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /** Helper methods for futures. */
-final class Futures {
+public final class Futures {
     private Futures() {}
 
     /** Returns the cause of a failure without the exceptions that futures wrap around it. */
-    static Throwable cause(Throwable failure) {
+    public static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
                 && cause.getCause() != null) {
@@ -20,7 +20,7 @@ final class Futures {
     }
 
     /** Completes when all futures have completed, successfully or not. Never fails. */
-    static CompletableFuture<Void> allSettled(Collection<? extends CompletableFuture<?>> futures) {
+    public static CompletableFuture<Void> allSettled(Collection<? extends CompletableFuture<?>> futures) {
         return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]))
                 .handle((nothing, failure) -> null);
     }

@@ -15,13 +15,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Permission checks that several handlers need. Without an authorizer they neither loop nor allocate. */
-final class Permissions {
+public final class Permissions {
     private static final Predicate<String> EVERY_NAME = name -> true;
 
     private Permissions() {}
 
     /** Whether there is an authorizer. */
-    static boolean areChecked(RequestContext context) {
+    public static boolean areChecked(RequestContext context) {
         return context.authorizer() != Authorizer.ALLOW_ALL;
     }
 
@@ -29,7 +29,7 @@ final class Permissions {
      * Selects the resources that the client may use. Each is checked once, however often the request names it. Items
      * without a name are not checked.
      */
-    static <T> Predicate<String> allowed(
+    public static <T> Predicate<String> allowed(
             RequestContext context,
             AclOperation operation,
             ResourceType type,
@@ -55,17 +55,17 @@ final class Permissions {
     }
 
     /** The error of a partition that a group's coordinator does not get: unreadable for the client, or unknown. */
-    static Errors whyLeftOut(String topic, Predicate<String> readable) {
+    public static Errors whyLeftOut(String topic, Predicate<String> readable) {
         return readable.test(topic) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 
     /** Whether the client may do this with the cluster. The authorizer logs a denial. */
-    static boolean authorizeCluster(RequestContext context, AclOperation operation) {
+    public static boolean authorizeCluster(RequestContext context, AclOperation operation) {
         return context.authorize(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
     /** The same without a log line, for permissions that another permission can replace. */
-    static boolean isClusterAllowed(RequestContext context, AclOperation operation) {
+    public static boolean isClusterAllowed(RequestContext context, AclOperation operation) {
         return context.isAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
@@ -74,7 +74,7 @@ final class Permissions {
      *
      * @throws ApiException CLUSTER_AUTHORIZATION_FAILED
      */
-    static void requireCluster(RequestContext context, AclOperation operation) {
+    public static void requireCluster(RequestContext context, AclOperation operation) {
         if (!authorizeCluster(context, operation)) {
             // Apache prints its whole request object. These are the parts with a meaning for the user.
             throw new ApiException(
@@ -86,7 +86,7 @@ final class Permissions {
     }
 
     /** All that the client may do to the cluster, as a bit field (KIP-430). 0 if it may not describe the cluster. */
-    static int clusterOperations(RequestContext context) {
+    public static int clusterOperations(RequestContext context) {
         return authorizeCluster(context, AclOperation.DESCRIBE)
                 ? context.authorizedOperations(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
                 : 0;

@@ -13,6 +13,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.UnsupportedVersionException;
+import io.barnabas.server.handler.records.ProduceHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

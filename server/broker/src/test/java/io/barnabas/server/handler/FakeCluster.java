@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /** A cluster of one broker without ZooKeeper: store, controller and producer ids in memory. */
-final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAllocator {
-    static final int BROKER_ID = 0;
+public final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAllocator {
+    public static final int BROKER_ID = 0;
 
     private final Executor controller;
     private final Map<String, Uuid> topicIds = new HashMap<>();
@@ -50,7 +50,7 @@ final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAllocator 
     private long seed;
 
     /** @param controller where the controller's requests run */
-    FakeCluster(Executor controller) {
+    public FakeCluster(Executor controller) {
         this.controller = controller;
     }
 
@@ -62,7 +62,7 @@ final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAllocator 
     }
 
     /** Creates a topic and waits until its partitions are led. */
-    Uuid create(String topic, int partitions) {
+    public Uuid create(String topic, int partitions) {
         addTopic(new NewTopic(topic, partitions, (short) 1, Map.of(), Map.of()));
         lead(topic, 0, partitions);
         return topicIds.get(topic);

@@ -54,14 +54,14 @@ public class FakeContext implements RequestContext {
     private boolean tokenAuthenticated;
     private ClientInformation clientInformation = ClientInformation.UNKNOWN;
     /** The operations, resource types and names that the handler has asked the authorizer about. */
-    final List<String> authorizations = new ArrayList<>();
+    public final List<String> authorizations = new ArrayList<>();
 
     private AclStore aclStore;
-    ApiMessage response;
-    Throwable failure;
-    String closeReason;
-    boolean withoutResponse;
-    boolean released;
+    public ApiMessage response;
+    public Throwable failure;
+    public String closeReason;
+    public boolean withoutResponse;
+    public boolean released;
 
     private final CountDownLatch answered = new CountDownLatch(1);
 
@@ -70,17 +70,17 @@ public class FakeContext implements RequestContext {
         this.version = (short) version;
     }
 
-    FakeContext clientId(String id) {
+    public FakeContext clientId(String id) {
         clientId = id;
         return this;
     }
 
-    FakeContext connectionId(String id) {
+    public FakeContext connectionId(String id) {
         connectionId = id;
         return this;
     }
 
-    FakeContext denied(AclOperation operation) {
+    public FakeContext denied(AclOperation operation) {
         denied.add(operation);
         return this;
     }
@@ -90,25 +90,25 @@ public class FakeContext implements RequestContext {
         return this;
     }
 
-    FakeContext from(KafkaPrincipal client, SecurityProtocol protocol) {
+    public FakeContext from(KafkaPrincipal client, SecurityProtocol protocol) {
         principal = client;
         securityProtocol = protocol;
         return this;
     }
 
-    FakeContext tokenAuthenticated() {
+    public FakeContext tokenAuthenticated() {
         tokenAuthenticated = true;
         return this;
     }
 
-    FakeContext aclStore(AclStore store) {
+    public FakeContext aclStore(AclStore store) {
         aclStore = store;
         return this;
     }
 
     /** Hands the request to the handler, and what the handler throws to {@link #fail}, as the socket server does. */
     @SuppressWarnings("unchecked")
-    FakeContext handledBy(RequestHandler<?> handler, ApiMessage request) {
+    public FakeContext handledBy(RequestHandler<?> handler, ApiMessage request) {
         try {
             ((RequestHandler<ApiMessage>) handler).handle(this, request);
         } catch (RuntimeException e) {
@@ -118,7 +118,7 @@ public class FakeContext implements RequestContext {
     }
 
     /** Waits for the response. It comes from another thread if that thread is running the partition's events. */
-    FakeContext awaited() {
+    public FakeContext awaited() {
         try {
             assertTrue(answered.await(10, TimeUnit.SECONDS), "no answer");
         } catch (InterruptedException e) {
@@ -128,14 +128,14 @@ public class FakeContext implements RequestContext {
     }
 
     @SuppressWarnings("unchecked")
-    <T extends ApiMessage> T response() {
+    public <T extends ApiMessage> T response() {
         if (failure != null) {
             throw new AssertionError("the request failed", failure);
         }
         return (T) response;
     }
 
-    Errors failure() {
+    public Errors failure() {
         return ((ApiException) failure).error();
     }
 

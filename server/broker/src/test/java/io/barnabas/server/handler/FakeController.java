@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A controller that returns the responses that the test has set. */
-class FakeController implements Controller {
-    static final FakeController ACTIVE = new FakeController(true);
+public class FakeController implements Controller {
+    public static final FakeController ACTIVE = new FakeController(true);
 
     private final boolean active;
-    final Map<TopicPartition, ApiException> elections = new HashMap<>();
+    public final Map<TopicPartition, ApiException> elections = new HashMap<>();
 
-    FakeController(boolean active) {
+    public FakeController(boolean active) {
         this.active = active;
     }
 

@@ -10,6 +10,7 @@ import io.barnabas.coordination.Controller;
 import io.barnabas.server.BrokerExecutors;
 import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPorts;
+import io.barnabas.server.CoreHandlers;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.QuotaConfigs;
@@ -58,17 +59,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** A whole broker on a free port, with real sockets, handlers, partitions and logs. Only ZooKeeper is a fake. */
-final class TestBroker implements AutoCloseable {
+public final class TestBroker implements AutoCloseable {
     static final String CLUSTER_ID = "a-test-cluster-id-here";
 
-    final FakeCluster cluster;
-    final MetadataCache metadataCache = new MetadataCache();
-    final ReplicaManager replicaManager;
-    final GroupCoordinator groupCoordinator;
+    public final FakeCluster cluster;
+    public final MetadataCache metadataCache = new MetadataCache();
+    public final ReplicaManager replicaManager;
+    public final GroupCoordinator groupCoordinator;
     final FetchSessionCache sessionCache;
-    final RequestHandlers handlers;
+    public final RequestHandlers handlers;
     /** Says yes to every question at once. */
-    volatile TransactionVerifier verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> {
+    public volatile TransactionVerifier verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> {
         Map<TopicPartition, Errors> outcomes = new HashMap<>();
         partitions.forEach(tp -> outcomes.put(tp, Errors.NONE));
         done.accept(outcomes);
@@ -77,7 +78,7 @@ final class TestBroker implements AutoCloseable {
     volatile Controller controller = FakeController.ACTIVE;
 
     /** Knows no schema, and answers nothing. */
-    volatile SchemaIds schemaIdsInUse = SchemaIds.UNAVAILABLE;
+    public volatile SchemaIds schemaIdsInUse = SchemaIds.UNAVAILABLE;
 
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
@@ -98,7 +99,7 @@ final class TestBroker implements AutoCloseable {
     private final LogManager logManager;
     private final SocketServer socketServer;
 
-    TestBroker(Path logDir, Map<String, String> settings) throws IOException {
+    public TestBroker(Path logDir, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.put("zookeeper.connect", "localhost:2181");
         all.put("broker.id", "0");
@@ -203,7 +204,7 @@ final class TestBroker implements AutoCloseable {
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ClusterCoordination.class}, fakes);
     }
 
-    int port() {
+    public int port() {
         return socketServer.boundPort("PLAINTEXT");
     }
 

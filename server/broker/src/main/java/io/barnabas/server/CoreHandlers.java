@@ -1,0 +1,127 @@
+package io.barnabas.server;
+
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.server.config.BrokerSecrets;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.controlplane.LocalBroker;
+import io.barnabas.server.fetch.FetchSessions;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.admin.AlterReplicaLogDirsHandler;
+import io.barnabas.server.handler.admin.ControllerOrderHandler;
+import io.barnabas.server.handler.admin.ControllerRequestHandler;
+import io.barnabas.server.handler.admin.CreatePartitionsHandler;
+import io.barnabas.server.handler.admin.CreateTopicsHandler;
+import io.barnabas.server.handler.admin.DeleteTopicsHandler;
+import io.barnabas.server.handler.admin.DescribeLogDirsHandler;
+import io.barnabas.server.handler.admin.ElectLeadersHandler;
+import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
+import io.barnabas.server.handler.config.AlterClientQuotasHandler;
+import io.barnabas.server.handler.config.AlterConfigsHandler;
+import io.barnabas.server.handler.config.ConfigAlteration;
+import io.barnabas.server.handler.config.DescribeClientQuotasHandler;
+import io.barnabas.server.handler.config.DescribeConfigsHandler;
+import io.barnabas.server.handler.config.IncrementalAlterConfigsHandler;
+import io.barnabas.server.handler.discovery.DescribeClusterHandler;
+import io.barnabas.server.handler.discovery.MetadataHandler;
+import io.barnabas.server.handler.records.DeleteRecordsHandler;
+import io.barnabas.server.handler.records.FetchHandler;
+import io.barnabas.server.handler.records.ListOffsetsHandler;
+import io.barnabas.server.handler.records.OffsetForLeaderEpochHandler;
+import io.barnabas.server.handler.records.ProduceHandler;
+import io.barnabas.server.handler.security.AlterUserScramCredentialsHandler;
+import io.barnabas.server.handler.security.CreateAclsHandler;
+import io.barnabas.server.handler.security.DeleteAclsHandler;
+import io.barnabas.server.handler.security.DescribeAclsHandler;
+import io.barnabas.server.handler.security.DescribeUserScramCredentialsHandler;
+import io.barnabas.server.handler.security.SaslAuthenticateHandler;
+import io.barnabas.server.handler.security.SaslHandshakeHandler;
+import io.barnabas.server.handler.transaction.DescribeProducersHandler;
+import io.barnabas.server.handler.transaction.WriteTxnMarkersHandler;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.metadata.MetadataWaits;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.validation.SchemaIds;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The handlers of the APIs that need no service of a feature. */
+public final class CoreHandlers {
+    private CoreHandlers() {}
+
+    /**
+     * Creates the handlers, except that of ApiVersions.
+     *
+     * @param sessions the fetch sessions
+     * @param schemaIds the ids that a schema registry knows
+     * @param localBroker carries out the orders of another broker's controller
+     */
+    public static List<RequestHandler<?>> of(
+            ApiServices services, FetchSessions sessions, SchemaIds schemaIds, LocalBroker localBroker) {
+        List<RequestHandler<?>> handlers = new ArrayList<>(partitions(services, sessions, schemaIds));
+        handlers.addAll(cluster(services));
+        handlers.addAll(configs(services));
+        handlers.addAll(security(services));
+        handlers.addAll(ControllerOrderHandler.all(localBroker));
+        handlers.addAll(ControllerRequestHandler.all(services.controller()));
+        handlers.addAll(ControllerRequestHandler.reassignments(services.controller()));
+        return handlers;
+    }
+
+    private static List<RequestHandler<?>> partitions(
+            ApiServices services, FetchSessions sessions, SchemaIds schemaIds) {
+        ReplicaManager replicas = services.replicaManager();
+        KafkaConfig config = services.config();
+        return List.of(
+                new ProduceHandler(replicas, services.transactionVerifier(), services::verifiesTransactions, schemaIds),
+                new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
+                new ListOffsetsHandler(replicas),
+                new DeleteRecordsHandler(replicas),
+                new DescribeProducersHandler(replicas, services.metadataCache()),
+                new WriteTxnMarkersHandler(replicas, config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),
+                new OffsetForLeaderEpochHandler(replicas),
+                new DescribeLogDirsHandler(replicas),
+                new AlterReplicaLogDirsHandler(replicas));
+    }
+
+    private static List<RequestHandler<?>> cluster(ApiServices services) {
+        MetadataCache metadata = services.metadataCache();
+        MetadataWaits waits = services.metadataWaits();
+        TopicAdmin topics = services.topicAdmin();
+        boolean deleteEnable = services.config().topicDefaults().deleteEnable();
+        return List.of(
+                new MetadataHandler(metadata, waits, services.clusterId(), services.autoCreation()),
+                new CreateTopicsHandler(topics, waits, services::isController, services.brokerConfigs()),
+                new DeleteTopicsHandler(topics, metadata, waits, services::isController, deleteEnable),
+                new CreatePartitionsHandler(topics, waits, services::isController),
+                new DescribeClusterHandler(metadata, services.clusterId()),
+                new UpdateFeaturesHandler(services::isController),
+                new ElectLeadersHandler(services.controller(), metadata, waits));
+    }
+
+    private static List<RequestHandler<?>> configs(ApiServices services) {
+        ConfigStore store = services.configStore();
+        MetadataCache metadata = services.metadataCache();
+        ConfigAlteration alteration = new ConfigAlteration(
+                services.brokerId(), store, metadata, new BrokerSecrets(services.config()), services.conversions());
+        return List.of(
+                new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
+                new AlterConfigsHandler(alteration, services.brokerConfigs()),
+                new IncrementalAlterConfigsHandler(alteration, services.brokerConfigs()),
+                new DescribeClientQuotasHandler(store),
+                new AlterClientQuotasHandler(store, services.conversions()));
+    }
+
+    private static List<RequestHandler<?>> security(ApiServices services) {
+        return List.of(
+                new SaslHandshakeHandler(),
+                new SaslAuthenticateHandler(),
+                new DescribeUserScramCredentialsHandler(services.configStore()),
+                new AlterUserScramCredentialsHandler(services.configStore(), services::isController),
+                new DescribeAclsHandler(),
+                new CreateAclsHandler(),
+                new DeleteAclsHandler());
+    }
+}

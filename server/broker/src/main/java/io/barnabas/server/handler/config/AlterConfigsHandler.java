@@ -1,0 +1,89 @@
+package io.barnabas.server.handler.config;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.message.AlterConfigsRequestData;
+import io.barnabas.common.message.AlterConfigsRequestData.AlterConfigsResource;
+import io.barnabas.common.message.AlterConfigsResponseData;
+import io.barnabas.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.BrokerConfigs;
+import io.barnabas.server.config.ConfigChanges;
+import io.barnabas.server.handler.Futures;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** AlterConfigs 0 to 2: replaces the overrides of topics and brokers. */
+public final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestData> {
+    private final ConfigAlteration alteration;
+    private final Supplier<BrokerConfigs> brokerConfigs;
+
+    /** @param brokerConfigs the configuration in force, which new values must fit */
+    public AlterConfigsHandler(ConfigAlteration alteration, Supplier<BrokerConfigs> brokerConfigs) {
+        this.alteration = alteration;
+        this.brokerConfigs = brokerConfigs;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.ALTER_CONFIGS;
+    }
+
+    @Override
+    public short maxVersion() {
+        return 2;
+    }
+
+    @Override
+    public void handle(RequestContext context, AlterConfigsRequestData request) {
+        AlterConfigsResponseData response = new AlterConfigsResponseData();
+        List<CompletableFuture<Void>> ends = new ArrayList<>();
+        for (AlterConfigsResource resource : request.resources()) {
+            AlterConfigsResourceResponse result = new AlterConfigsResourceResponse()
+                    .setResourceType(resource.resourceType())
+                    .setResourceName(resource.resourceName());
+            response.responses().add(result);
+            Map<String, String> replacement = new HashMap<>();
+            resource.configs().forEach(config -> replacement.put(config.name(), config.value()));
+            String name = resource.resourceName();
+            ends.add(alteration
+                    .alter(
+                            context,
+                            resource.resourceType(),
+                            name,
+                            present -> replace(resource.resourceType(), name, replacement),
+                            request.validateOnly())
+                    .thenAccept(outcome ->
+                            result.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message())));
+        }
+        Futures.allSettled(ends).whenComplete((nothing, failure) -> context.respond(response));
+    }
+
+    @Override
+    public ApiMessage errorResponse(AlterConfigsRequestData request, short version, Errors error, String message) {
+        return new AlterConfigsResponseData()
+                .setResponses(forEach(
+                        request.resources(), resource -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                                .setResourceType(resource.resourceType())
+                                .setResourceName(resource.resourceName())
+                                .setErrorCode(error.code())
+                                .setErrorMessage(message)));
+    }
+
+    private Map<String, String> replace(byte resourceType, String name, Map<String, String> replacement) {
+        BrokerConfigs configs = brokerConfigs.get();
+        return switch (ConfigResourceType.forId(resourceType)) {
+            case BROKER -> ConfigChanges.replaceBroker(configs, alteration.brokerId(), name, replacement);
+            case TOPIC -> ConfigChanges.replaceTopic(configs.effective(), name, replacement);
+            default -> throw ConfigAlteration.notServed(resourceType);
+        };
+    }
+}

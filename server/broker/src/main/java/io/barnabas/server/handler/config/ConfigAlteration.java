@@ -1,0 +1,182 @@
+package io.barnabas.server.handler.config;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.config.BrokerSecrets;
+import io.barnabas.server.handler.Futures;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.metadata.MetadataCache;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes the overrides of one resource, for both APIs that do so. */
+public final class ConfigAlteration {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigAlteration.class);
+    private static final int MAX_ATTEMPTS = 10;
+
+    private final int brokerId;
+    private final ConfigStore configStore;
+    private final MetadataCache metadataCache;
+    private final BrokerSecrets secrets;
+    private final Executor slowTasks;
+
+    /**
+     * @param secrets encrypts secrets before they are stored
+     * @param slowTasks encrypts, and reads key stores
+     */
+    public ConfigAlteration(
+            int brokerId,
+            ConfigStore configStore,
+            MetadataCache metadataCache,
+            BrokerSecrets secrets,
+            Executor slowTasks) {
+        this.brokerId = brokerId;
+        this.configStore = configStore;
+        this.metadataCache = metadataCache;
+        this.secrets = secrets;
+        this.slowTasks = slowTasks;
+    }
+
+    /** The result of changing one resource. */
+    record Outcome(Errors error, String message) {
+        static final Outcome DONE = new Outcome(Errors.NONE, null);
+    }
+
+    /**
+     * Changes a resource, or only checks whether it could be changed.
+     *
+     * @param context the client, which needs the permission for it
+     * @param change maps the current overrides to the new ones, or throws the error for the client
+     * @return the outcome; never fails
+     */
+    CompletableFuture<Outcome> alter(
+            RequestContext context,
+            byte resourceType,
+            String name,
+            UnaryOperator<Map<String, String>> change,
+            boolean validateOnly) {
+        Errors refusal = ConfigResourceType.forId(resourceType).whyRefused(context, AclOperation.ALTER_CONFIGS, name);
+        if (refusal != Errors.NONE) {
+            return CompletableFuture.completedFuture(new Outcome(refusal, null));
+        }
+        try {
+            ConfigEntity entity = entity(resourceType, name);
+            CompletableFuture<?> done;
+            if (entity == null) {
+                done = CompletableFuture.completedFuture(change.apply(Map.of()));
+            } else if (entity.type().equals(ConfigEntity.TOPICS)) {
+                done = alterTopic(entity, change, validateOnly);
+            } else {
+                done = alterBroker(entity, name, change, validateOnly, MAX_ATTEMPTS);
+            }
+            return done.handle((overrides, failure) -> failure == null ? Outcome.DONE : outcome(name, failure));
+        } catch (ApiException e) {
+            return CompletableFuture.completedFuture(outcome(name, e));
+        }
+    }
+
+    /**
+     * The resource to change. The change itself refuses a default for all topics, which does not exist, other
+     * brokers, and types that it does not know.
+     *
+     * @return null if there is no such resource, or if its configuration is not stored
+     */
+    private ConfigEntity entity(byte resourceType, String name) {
+        ConfigResourceType type = ConfigResourceType.forId(resourceType);
+        if (type == ConfigResourceType.BROKER) {
+            return name.isEmpty()
+                    ? ConfigEntity.defaultBroker()
+                    : isThisBroker(name) ? ConfigEntity.broker(brokerId) : null;
+        }
+        if (type != ConfigResourceType.TOPIC) {
+            return null;
+        }
+        throwIfUnknownTopic(name);
+        return name.isEmpty() ? null : ConfigEntity.topic(name);
+    }
+
+    private boolean isThisBroker(String name) {
+        try {
+            return Integer.parseInt(name) == brokerId;
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    /** The broker that answers. */
+    int brokerId() {
+        return brokerId;
+    }
+
+    private CompletableFuture<?> alterTopic(
+            ConfigEntity entity, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
+        return validateOnly ? configStore.read(entity).thenApply(change) : configStore.alter(entity, change);
+    }
+
+    /** Decides before it writes, because the store's thread must not wait for files and ciphers. */
+    private CompletableFuture<Map<String, String>> alterBroker(
+            ConfigEntity entity,
+            String name,
+            UnaryOperator<Map<String, String>> change,
+            boolean validateOnly,
+            int attempts) {
+        return configStore
+                .read(entity)
+                .thenComposeAsync(
+                        stored -> {
+                            Map<String, String> clear = secrets.decrypt(stored, ignored -> LOG.error("{}", ignored));
+                            Map<String, String> changed = change.apply(clear);
+                            if (validateOnly) {
+                                return CompletableFuture.completedFuture(changed);
+                            }
+                            Map<String, String> encrypted = secrets.encrypt(name, changed, stored, clear);
+                            return configStore
+                                    .alter(entity, present -> present.equals(stored) ? encrypted : present)
+                                    .thenCompose(written -> written.equals(encrypted)
+                                            ? CompletableFuture.completedFuture(written)
+                                            : alterBroker(entity, name, change, false, throwIfLast(entity, attempts)));
+                        },
+                        slowTasks);
+    }
+
+    /** Called after a concurrent change. Returns how many attempts are left. */
+    private static int throwIfLast(ConfigEntity entity, int attempts) {
+        if (attempts == 1) {
+            throw new ApiException(
+                    Errors.REQUEST_TIMED_OUT, "Other clients keep changing the configuration of " + entity.path());
+        }
+        return attempts - 1;
+    }
+
+    /** The error for a type of resource that the API cannot change. */
+    static ApiException notServed(byte resourceType) {
+        return new ApiException(
+                Errors.INVALID_REQUEST,
+                "AlterConfigs is only supported for topics and brokers, but resource type is "
+                        + ConfigResourceType.nameOf(resourceType));
+    }
+
+    /** The change reports an error for an empty name, because there is no default topic. */
+    private void throwIfUnknownTopic(String topic) {
+        if (!topic.isEmpty() && metadataCache.image().topic(topic) == null) {
+            throw new ApiException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + topic + "' does not exist.");
+        }
+    }
+
+    private static Outcome outcome(String name, Throwable failure) {
+        Throwable cause = Futures.cause(failure);
+        Errors error = Errors.forException(failure);
+        if (error == Errors.UNKNOWN_SERVER_ERROR) {
+            LOG.error("Could not change the configuration of {}", name, cause);
+            return new Outcome(error, error.message());
+        }
+        return new Outcome(error, cause.getMessage());
+    }
+}

@@ -1,0 +1,69 @@
+package io.barnabas.server.handler.group;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeGroupsRequestData;
+import io.barnabas.common.message.DescribeGroupsResponseData;
+import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.runtime.ShardResponses;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.List;
+
+/** DescribeGroups 0 to 5, each group by its own shard. */
+public final class DescribeGroupsHandler implements RequestHandler<DescribeGroupsRequestData> {
+    private final GroupCoordinator coordinator;
+
+    public DescribeGroupsHandler(GroupCoordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.DESCRIBE_GROUPS;
+    }
+
+    @Override
+    public void handle(RequestContext context, DescribeGroupsRequestData request) {
+        GroupRequest from = GroupHandler.requestOf(context, coordinator);
+        List<String> ids = request.groups();
+        ShardResponses<DescribedGroup> responses = new ShardResponses<>(
+                ids.size(), answers -> context.respond(new DescribeGroupsResponseData().setGroups(answers)));
+        for (int i = 0; i < ids.size(); i++) {
+            int index = i;
+            String id = ids.get(i);
+            if (!context.authorize(AclOperation.DESCRIBE, ResourceType.GROUP, id)) {
+                responses.set(index, failed(id, Errors.GROUP_AUTHORIZATION_FAILED));
+                continue;
+            }
+            coordinator.read(
+                    id,
+                    shard -> shard.describeGroup(from, id, group -> {
+                        if (request.includeAuthorizedOperations() && group.errorCode() == Errors.NONE.code()) {
+                            group.setAuthorizedOperations(context.authorizedOperations(ResourceType.GROUP, id));
+                        }
+                        responses.set(index, group);
+                    }),
+                    error -> responses.set(index, failed(id, error)));
+        }
+    }
+
+    @Override
+    public ApiMessage errorResponse(DescribeGroupsRequestData request, short version, Errors error, String message) {
+        return new DescribeGroupsResponseData().setGroups(forEach(request.groups(), id -> failed(id, error)));
+    }
+
+    /** A group that cannot be described. */
+    private static DescribeGroupsResponseData.DescribedGroup failed(String groupId, Errors error) {
+        return new DescribeGroupsResponseData.DescribedGroup()
+                .setGroupId(groupId)
+                .setErrorCode(error.code());
+    }
+}

@@ -1,0 +1,78 @@
+package io.barnabas.server.handler.group;
+
+import io.barnabas.common.message.HeartbeatRequestData;
+import io.barnabas.common.message.HeartbeatResponseData;
+import io.barnabas.common.message.JoinGroupRequestData;
+import io.barnabas.common.message.JoinGroupResponseData;
+import io.barnabas.common.message.LeaveGroupRequestData;
+import io.barnabas.common.message.LeaveGroupResponseData;
+import io.barnabas.common.message.SyncGroupRequestData;
+import io.barnabas.common.message.SyncGroupResponseData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ConsumerOffsets;
+import io.barnabas.coordinator.group.GroupCoordinatorShard;
+import io.barnabas.server.config.keys.OffsetsConfigs;
+import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.metadata.MetadataCache;
+import java.util.List;
+
+/** The handlers of the APIs of groups, FindCoordinator aside. */
+public final class GroupHandlers {
+    private static final short FIRST_JOIN_GROUP_WITH_NULLABLE_PROTOCOL = 7;
+    private static final int NO_GENERATION = -1;
+
+    private GroupHandlers() {}
+
+    /** @param offsets the offsets in ZooKeeper, for clients from before __consumer_offsets */
+    public static List<RequestHandler<?>> of(
+            ApiServices services, GroupCoordinator coordinator, ConsumerOffsets offsets) {
+        MetadataCache metadataCache = services.metadataCache();
+        ConsumerOffsetsInStore inStore = new ConsumerOffsetsInStore(
+                offsets, metadataCache, services.config().get(OffsetsConfigs.OFFSET_METADATA_MAX_BYTES));
+        return List.of(
+                new OffsetCommitHandler(coordinator, metadataCache, inStore),
+                new TxnOffsetCommitHandler(
+                        coordinator, metadataCache, services.transactionVerifier(), services::verifiesTransactions),
+                new OffsetFetchHandler(coordinator, inStore),
+                new GroupHandler<JoinGroupRequestData, JoinGroupResponseData>(
+                        ApiKeys.JOIN_GROUP,
+                        coordinator,
+                        JoinGroupRequestData::groupId,
+                        GroupCoordinatorShard::joinGroup,
+                        GroupHandlers::failedJoin),
+                new GroupHandler<HeartbeatRequestData, HeartbeatResponseData>(
+                        ApiKeys.HEARTBEAT,
+                        coordinator,
+                        HeartbeatRequestData::groupId,
+                        GroupCoordinatorShard::heartbeat,
+                        (request, version, error, message) -> new HeartbeatResponseData().setErrorCode(error.code())),
+                new GroupHandler<LeaveGroupRequestData, LeaveGroupResponseData>(
+                        ApiKeys.LEAVE_GROUP,
+                        coordinator,
+                        LeaveGroupRequestData::groupId,
+                        GroupCoordinatorShard::leaveGroup,
+                        (request, version, error, message) -> new LeaveGroupResponseData().setErrorCode(error.code())),
+                new GroupHandler<SyncGroupRequestData, SyncGroupResponseData>(
+                        ApiKeys.SYNC_GROUP,
+                        coordinator,
+                        SyncGroupRequestData::groupId,
+                        GroupCoordinatorShard::syncGroup,
+                        (request, version, error, message) -> new SyncGroupResponseData().setErrorCode(error.code())),
+                new DescribeGroupsHandler(coordinator),
+                new ListGroupsHandler(coordinator),
+                new DeleteGroupsHandler(coordinator),
+                new OffsetDeleteHandler(coordinator, metadataCache));
+    }
+
+    private static JoinGroupResponseData failedJoin(
+            JoinGroupRequestData request, short version, Errors error, String message) {
+        return new JoinGroupResponseData()
+                .setErrorCode(error.code())
+                .setGenerationId(NO_GENERATION)
+                .setProtocolName(version < FIRST_JOIN_GROUP_WITH_NULLABLE_PROTOCOL ? "" : null)
+                .setMemberId(request.memberId());
+    }
+}

@@ -1,0 +1,200 @@
+package io.barnabas.server.handler.group;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.OffsetFetchRequestData;
+import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
+import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import io.barnabas.common.message.OffsetFetchResponseData;
+import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.runtime.ShardResponses;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * OffsetFetch 0 to 9: one group, from version 8 on several (KIP-709). Version 0 asks ZooKeeper.
+ */
+public final class OffsetFetchHandler implements RequestHandler<OffsetFetchRequestData> {
+    private static final short FIRST_VERSION_WITH_ERROR = 2;
+    private static final long NO_OFFSET = -1;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetFetchHandler.class);
+    private static final short FIRST_BATCHED_VERSION = 8;
+    private static final short FIRST_VERSION_WITH_LEADER_EPOCH = 5;
+
+    private final GroupCoordinator coordinator;
+    private final ConsumerOffsetsInStore inStore;
+    /** Monitoring tools request all groups at once. Before it is encoded, such a response takes several times its size. */
+    private final ExclusiveTasks manyGroups = new ExclusiveTasks();
+
+    OffsetFetchHandler(GroupCoordinator coordinator, ConsumerOffsetsInStore inStore) {
+        this.coordinator = coordinator;
+        this.inStore = inStore;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.OFFSET_FETCH;
+    }
+
+    @Override
+    public void handle(RequestContext context, OffsetFetchRequestData request) {
+        if (context.apiVersion() == 0) {
+            fetchFromStore(context, request);
+            return;
+        }
+        if (context.apiVersion() < FIRST_BATCHED_VERSION) {
+            fetch(
+                    context,
+                    onlyGroup(request),
+                    request.requireStable(),
+                    group -> context.respond(
+                            group.errorCode() == Errors.NONE.code()
+                                    ? oneGroup(group, context.apiVersion())
+                                    : errorResponse(
+                                            request, context.apiVersion(), Errors.forCode(group.errorCode()), null)));
+            return;
+        }
+        List<OffsetFetchRequestGroup> groups = request.groups();
+        if (groups.size() == 1) {
+            fetch(
+                    context,
+                    groups.get(0),
+                    request.requireStable(),
+                    group -> context.respond(new OffsetFetchResponseData().setGroups(List.of(group))));
+        } else {
+            manyGroups.begin(() -> answerMany(context, request));
+        }
+    }
+
+    @Override
+    public ApiMessage errorResponse(OffsetFetchRequestData request, short version, Errors error, String message) {
+        if (version >= FIRST_BATCHED_VERSION) {
+            return new OffsetFetchResponseData()
+                    .setGroups(forEach(request.groups(), group -> new OffsetFetchResponseData.OffsetFetchResponseGroup()
+                            .setGroupId(group.groupId())
+                            .setErrorCode(error.code())));
+        }
+        if (version >= FIRST_VERSION_WITH_ERROR) {
+            return new OffsetFetchResponseData().setErrorCode(error.code());
+        }
+        return new OffsetFetchResponseData()
+                .setTopics(forEach(request.topics(), topic -> new OffsetFetchResponseData.OffsetFetchResponseTopic()
+                        .setName(topic.name())
+                        .setPartitions(forEach(
+                                topic.partitionIndexes(),
+                                partition -> new OffsetFetchResponseData.OffsetFetchResponsePartition()
+                                        .setPartitionIndex(partition)
+                                        .setCommittedOffset(NO_OFFSET)
+                                        .setMetadata("")
+                                        .setErrorCode(error.code())))));
+    }
+
+    private void fetchFromStore(RequestContext context, OffsetFetchRequestData request) {
+        if (context.authorize(AclOperation.DESCRIBE, ResourceType.GROUP, request.groupId())) {
+            Predicate<String> describable = Permissions.allowed(
+                    context,
+                    AclOperation.DESCRIBE,
+                    ResourceType.TOPIC,
+                    request.topics(),
+                    OffsetFetchRequestTopic::name);
+            inStore.fetch(context, request, describable);
+        } else {
+            context.respond(errorResponse(request, context.apiVersion(), Errors.GROUP_AUTHORIZATION_FAILED, null));
+        }
+    }
+
+    private void answerMany(RequestContext context, OffsetFetchRequestData request) {
+        List<OffsetFetchRequestGroup> groups = request.groups();
+        ShardResponses<OffsetFetchResponseGroup> responses = new ShardResponses<>(groups.size(), answers -> {
+            context.respond(new OffsetFetchResponseData().setGroups(answers));
+            try {
+                // The event loop encodes the response, so this task runs after the encoding.
+                context.executor().execute(manyGroups::end);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("The next request for many groups is not answered: this broker is shutting down");
+            }
+        });
+        for (int i = 0; i < groups.size(); i++) {
+            int index = i;
+            fetch(context, groups.get(i), request.requireStable(), group -> responses.set(index, group));
+        }
+    }
+
+    private void fetch(
+            RequestContext context,
+            OffsetFetchRequestGroup group,
+            boolean requireStable,
+            Consumer<OffsetFetchResponseGroup> reply) {
+        Consumer<Errors> refuse = error -> reply.accept(
+                new OffsetFetchResponseGroup().setGroupId(group.groupId()).setErrorCode(error.code()));
+        if (!context.authorize(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId())) {
+            refuse.accept(Errors.GROUP_AUTHORIZATION_FAILED);
+            return;
+        }
+        VisibleOffsets visible = new VisibleOffsets(context, group);
+        GroupRequest from = GroupHandler.requestOf(context, coordinator);
+        coordinator.read(
+                group.groupId(),
+                shard -> shard.fetchOffsets(
+                        from, visible.requested(), requireStable, found -> reply.accept(visible.response(found))),
+                refuse);
+    }
+
+    private static OffsetFetchRequestGroup onlyGroup(OffsetFetchRequestData request) {
+        OffsetFetchRequestGroup group = new OffsetFetchRequestGroup().setGroupId(request.groupId());
+        if (request.topics() == null) {
+            return group.setTopics(null);
+        }
+        List<OffsetFetchRequestTopics> topics = new ArrayList<>(request.topics().size());
+        for (OffsetFetchRequestTopic topic : request.topics()) {
+            topics.add(
+                    new OffsetFetchRequestTopics().setName(topic.name()).setPartitionIndexes(topic.partitionIndexes()));
+        }
+        return group.setTopics(topics);
+    }
+
+    private static OffsetFetchResponseData oneGroup(OffsetFetchResponseGroup group, short version) {
+        List<OffsetFetchResponseTopic> topics = new ArrayList<>(group.topics().size());
+        for (OffsetFetchResponseTopics topic : group.topics()) {
+            List<OffsetFetchResponsePartition> partitions =
+                    new ArrayList<>(topic.partitions().size());
+            for (OffsetFetchResponsePartitions partition : topic.partitions()) {
+                partitions.add(onePartition(partition, version));
+            }
+            topics.add(new OffsetFetchResponseTopic().setName(topic.name()).setPartitions(partitions));
+        }
+        return new OffsetFetchResponseData().setTopics(topics);
+    }
+
+    private static OffsetFetchResponsePartition onePartition(OffsetFetchResponsePartitions partition, short version) {
+        OffsetFetchResponsePartition answer = new OffsetFetchResponsePartition()
+                .setPartitionIndex(partition.partitionIndex())
+                .setCommittedOffset(partition.committedOffset())
+                .setMetadata(partition.metadata())
+                .setErrorCode(partition.errorCode());
+        return version >= FIRST_VERSION_WITH_LEADER_EPOCH
+                ? answer.setCommittedLeaderEpoch(partition.committedLeaderEpoch())
+                : answer;
+    }
+}

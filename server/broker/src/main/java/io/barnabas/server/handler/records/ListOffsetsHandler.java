@@ -1,0 +1,204 @@
+package io.barnabas.server.handler.records;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.ListOffsetsRequestData;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Partition;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.OffsetQuery;
+import io.barnabas.storage.log.segment.TimestampAndOffset;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** ListOffsets 0 to 9: the offset of a time, of the start, of the end. */
+public final class ListOffsetsHandler implements RequestHandler<ListOffsetsRequestData> {
+    private static final long INVALID_OFFSET = -1;
+    private static final long NO_TIMESTAMP = -1;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ListOffsetsHandler.class);
+
+    private static final int CONSUMER_ID = -1;
+
+    private static final int DEBUGGING_CONSUMER_ID = -2;
+    private static final byte READ_COMMITTED = 1;
+
+    private final ReplicaManager replicaManager;
+
+    public ListOffsetsHandler(ReplicaManager replicaManager) {
+        this.replicaManager = replicaManager;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.LIST_OFFSETS;
+    }
+
+    @Override
+    public short minVersion() {
+        return 0;
+    }
+
+    @Override
+    public short maxVersion() {
+        return 9;
+    }
+
+    @Override
+    public void handle(RequestContext context, ListOffsetsRequestData request) {
+        short version = context.apiVersion();
+        Set<TopicPartition> duplicates = duplicatesOf(request);
+        Predicate<String> allowed = Permissions.allowed(
+                context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
+        ListOffsetsResponseData response = new ListOffsetsResponseData();
+        for (ListOffsetsTopic topic : request.topics()) {
+            ListOffsetsTopicResponse topicResponse = new ListOffsetsTopicResponse().setName(topic.name());
+            response.topics().add(topicResponse);
+            if (!allowed.test(topic.name())) {
+                topicResponse.setPartitions(
+                        forEach(topic.partitions(), asked -> failed(asked, Errors.TOPIC_AUTHORIZATION_FAILED)));
+                continue;
+            }
+            for (ListOffsetsPartition asked : topic.partitions()) {
+                boolean twice = duplicates.contains(new TopicPartition(topic.name(), asked.partitionIndex()));
+                topicResponse
+                        .partitions()
+                        .add(
+                                twice
+                                        ? failed(asked, Errors.INVALID_REQUEST)
+                                        : answer(request, topic.name(), asked, version));
+            }
+        }
+        context.respond(response);
+    }
+
+    @Override
+    public ApiMessage errorResponse(ListOffsetsRequestData request, short version, Errors error, String message) {
+        return new ListOffsetsResponseData()
+                .setTopics(forEach(request.topics(), topic -> new ListOffsetsResponseData.ListOffsetsTopicResponse()
+                        .setName(topic.name())
+                        .setPartitions(forEach(
+                                topic.partitions(), partition -> failed(partition.partitionIndex(), version, error)))));
+    }
+
+    private static ListOffsetsResponseData.ListOffsetsPartitionResponse failed(
+            int partition, short version, Errors error) {
+        ListOffsetsResponseData.ListOffsetsPartitionResponse response =
+                new ListOffsetsResponseData.ListOffsetsPartitionResponse()
+                        .setPartitionIndex(partition)
+                        .setErrorCode(error.code());
+        return version == 0 ? response : response.setOffset(INVALID_OFFSET).setTimestamp(NO_TIMESTAMP);
+    }
+
+    private static Set<TopicPartition> duplicatesOf(ListOffsetsRequestData request) {
+        Set<TopicPartition> seen = new HashSet<>();
+        Set<TopicPartition> duplicates = new HashSet<>(0);
+        for (ListOffsetsTopic topic : request.topics()) {
+            for (ListOffsetsPartition partition : topic.partitions()) {
+                TopicPartition tp = new TopicPartition(topic.name(), partition.partitionIndex());
+                if (!seen.add(tp)) {
+                    duplicates.add(tp);
+                }
+            }
+        }
+        return duplicates;
+    }
+
+    private static ListOffsetsPartitionResponse failed(ListOffsetsPartition asked, Errors error) {
+        return new ListOffsetsPartitionResponse()
+                .setPartitionIndex(asked.partitionIndex())
+                .setErrorCode(error.code())
+                .setTimestamp(-1)
+                .setOffset(-1);
+    }
+
+    private ListOffsetsPartitionResponse answer(
+            ListOffsetsRequestData request, String topic, ListOffsetsPartition asked, short version) {
+        try {
+            if (asked.timestamp() < oldestSpecialTimestamp(version)) {
+                throw new ApiException(Errors.UNSUPPORTED_VERSION);
+            }
+            ListOffsetsPartitionResponse answer =
+                    new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
+            if (version == 0) {
+                return answer.setOldStyleOffsets(boundaries(request, topic, asked));
+            }
+            TimestampAndOffset found = find(request, topic, asked);
+            answer.setTimestamp(found.timestamp()).setOffset(found.offset());
+            return version >= 4 ? answer.setLeaderEpoch(found.leaderEpoch()) : answer;
+        } catch (ApiException e) {
+            LOG.debug("ListOffsets of {}-{}: {}", topic, asked.partitionIndex(), e.getMessage());
+            // Clients before version 5 do not know the newer error, which means the same to them.
+            boolean unknownError = e.error() == Errors.OFFSET_NOT_AVAILABLE && version < 5;
+            return failed(asked, unknownError ? Errors.LEADER_NOT_AVAILABLE : e.error());
+        }
+    }
+
+    private TimestampAndOffset find(ListOffsetsRequestData request, String topic, ListOffsetsPartition asked) {
+        long timestamp = asked.timestamp();
+        Partition partition = replicaManager.partition(topic, asked.partitionIndex());
+        boolean leaderOnly = request.replicaId() != DEBUGGING_CONSUMER_ID;
+        FetchIsolation isolation = isolationOf(request);
+        int epoch = asked.currentLeaderEpoch();
+        if (timestamp == OffsetQuery.LATEST) {
+            return partition.latestOffset(isolation, epoch, leaderOnly);
+        }
+        if (timestamp == OffsetQuery.EARLIEST || timestamp == OffsetQuery.EARLIEST_LOCAL) {
+            return partition.earliestOffset(epoch, leaderOnly);
+        }
+        if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
+            return partition.offsetOfMaxTimestamp(isolation, epoch, leaderOnly);
+        }
+        if (timestamp == OffsetQuery.LATEST_TIERED) {
+            partition.earliestOffset(epoch, leaderOnly);
+            return TimestampAndOffset.NOT_FOUND;
+        }
+        return partition.offsetForTimestamp(timestamp, isolation, epoch, leaderOnly);
+    }
+
+    private static FetchIsolation isolationOf(ListOffsetsRequestData request) {
+        if (request.replicaId() != CONSUMER_ID) {
+            return FetchIsolation.LOG_END;
+        }
+        return request.isolationLevel() == READ_COMMITTED
+                ? FetchIsolation.TXN_COMMITTED
+                : FetchIsolation.HIGH_WATERMARK;
+    }
+
+    /** Version 0 does not use the time stamps of records. It returns the start offsets of segments, latest first. */
+    private List<Long> boundaries(ListOffsetsRequestData request, String topic, ListOffsetsPartition asked) {
+        List<Long> all = replicaManager
+                .partition(topic, asked.partitionIndex())
+                .boundariesBefore(
+                        asked.timestamp(), isolationOf(request), request.replicaId() != DEBUGGING_CONSUMER_ID);
+        return all.subList(0, Math.min(all.size(), Math.max(0, asked.maxNumOffsets())));
+    }
+
+    private static long oldestSpecialTimestamp(short version) {
+        return switch (version) {
+            case 0, 1, 2, 3, 4, 5, 6 -> OffsetQuery.EARLIEST;
+            case 7 -> OffsetQuery.MAX_TIMESTAMP;
+            case 8 -> OffsetQuery.EARLIEST_LOCAL;
+            default -> OffsetQuery.LATEST_TIERED;
+        };
+    }
+}

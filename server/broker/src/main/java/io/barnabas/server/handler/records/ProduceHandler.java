@@ -1,0 +1,313 @@
+package io.barnabas.server.handler.records;
+
+import static io.barnabas.server.handler.ErrorResponses.forEach;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.ProduceRequestData;
+import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
+import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
+import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
+import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
+import io.barnabas.common.message.ProduceResponseData.TopicProduceResponse;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.replica.PartitionAppend;
+import io.barnabas.server.replica.ProduceOperation;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.TransactionCheck;
+import io.barnabas.server.replica.TransactionVerifier;
+import io.barnabas.storage.validation.ProduceRequestRecords;
+import io.barnabas.storage.validation.RecordError;
+import io.barnabas.storage.validation.RecordValidationException;
+import io.barnabas.storage.validation.SchemaIds;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Produce 0 to 11. The records of versions 0 to 2 are rewritten, since logs hold no other format than magic 2. */
+public final class ProduceHandler implements RequestHandler<ProduceRequestData> {
+    private static final long INVALID_OFFSET = -1;
+    private static final long NO_TIMESTAMP = -1;
+
+    /** Only Apache's admin client may write to internal topics. */
+    private static final String ADMIN_CLIENT_ID = "__admin_client";
+
+    /** Clients from here on know what to do about TRANSACTION_ABORTABLE. */
+    private static final short FIRST_VERSION_WITH_ABORTABLE_ERRORS = 11;
+
+    private final ReplicaManager replicaManager;
+    private final TransactionVerifier verifier;
+    private final BooleanSupplier verifies;
+    private final SchemaIds schemaIds;
+
+    /**
+     * @param verifier asks coordinators about transactions
+     * @param verifies transaction.partition.verification.enable, now
+     * @param schemaIds for topics that demand records with schemas
+     */
+    public ProduceHandler(
+            ReplicaManager replicaManager,
+            TransactionVerifier verifier,
+            BooleanSupplier verifies,
+            SchemaIds schemaIds) {
+        this.replicaManager = replicaManager;
+        this.verifier = verifier;
+        this.verifies = verifies;
+        this.schemaIds = schemaIds;
+    }
+
+    @Override
+    public ApiKeys apiKey() {
+        return ApiKeys.PRODUCE;
+    }
+
+    @Override
+    public short maxVersion() {
+        return 11;
+    }
+
+    /** With acks=0, only the answer to its next request can tell a producer that its records are written. */
+    @Override
+    public boolean pipelined(ProduceRequestData request) {
+        return request.acks() != 0;
+    }
+
+    @Override
+    public void handle(RequestContext context, ProduceRequestData request) {
+        Operation operation = new Operation(context, request);
+        Errors refusal = whyRefused(request);
+        boolean internalAllowed = ADMIN_CLIENT_ID.equals(context.clientId());
+        List<TopicProduceData> topics = request.topicData();
+        for (int i = 0; i < topics.size(); i++) {
+            TopicProduceData topic = topics.get(i);
+            boolean forbidden = !internalAllowed && InternalTopics.contains(topic.name());
+            List<PartitionProduceData> partitions = topic.partitionData();
+            for (int j = 0; j < partitions.size(); j++) {
+                PartitionProduceData partition = partitions.get(j);
+                MemoryRecords records = (MemoryRecords) partition.records();
+                PartitionAppend append = operation.add(topic.name(), partition.index(), records);
+                if (refusal != Errors.NONE) {
+                    append.refuse(refusal, null);
+                } else if (forbidden) {
+                    append.refuse(Errors.INVALID_TOPIC_EXCEPTION, null);
+                } else {
+                    RecordBatch batch = checked(context.apiVersion(), records, append);
+                    operation.noteBatch(batch);
+                }
+            }
+        }
+        operation.refuseIfNoProperTransaction(request.transactionalId());
+        if (Permissions.areChecked(context)) {
+            operation.refuseUnauthorized(request);
+        }
+        if (request.transactionalId() != null && verifies.getAsBoolean()) {
+            boolean abortable = context.apiVersion() >= FIRST_VERSION_WITH_ABORTABLE_ERRORS;
+            operation.verifyTransactions(new TransactionCheck(request.transactionalId(), verifier, abortable));
+        }
+        operation.validateSchemas(schemaIds);
+        replicaManager.appendRecords(operation);
+    }
+
+    @Override
+    public ApiMessage errorResponse(ProduceRequestData request, short version, Errors error, String message) {
+        if (request.acks() == 0) {
+            return null;
+        }
+        return new ProduceResponseData()
+                .setResponses(forEach(request.topicData(), topic -> new ProduceResponseData.TopicProduceResponse()
+                        .setName(topic.name())
+                        .setPartitionResponses(forEach(
+                                topic.partitionData(), partition -> new ProduceResponseData.PartitionProduceResponse()
+                                        .setIndex(partition.index())
+                                        .setErrorCode(error.code())
+                                        .setErrorMessage(message)
+                                        .setBaseOffset(INVALID_OFFSET)
+                                        .setLogAppendTimeMs(NO_TIMESTAMP)
+                                        .setLogStartOffset(INVALID_OFFSET)))));
+    }
+
+    /** Returns the error of the request as a whole, or NONE. */
+    private static Errors whyRefused(ProduceRequestData request) {
+        return request.acks() < -1 || request.acks() > 1 ? Errors.INVALID_REQUIRED_ACKS : Errors.NONE;
+    }
+
+    /** The batch of a partition; null when it is refused. */
+    private static RecordBatch checked(short version, MemoryRecords records, PartitionAppend append) {
+        if (records == null) {
+            append.refuse(Errors.INVALID_RECORD, null);
+            return null;
+        }
+        try {
+            return ProduceRequestRecords.batchOf(version, records);
+        } catch (ApiException e) {
+            append.refuse(e.error(), null);
+            return null;
+        }
+    }
+
+    /** A Produce request in progress, with the context for its response. */
+    private static final class Operation extends ProduceOperation {
+        private final RequestContext context;
+        /** The producer id of the first transactional batch, -1 while there is none. */
+        private long transactionalProducerId = RecordBatch.NO_PRODUCER_ID;
+
+        private boolean hasTransactionalRecords;
+        private boolean hasSeveralProducers;
+
+        Operation(RequestContext context, ProduceRequestData request) {
+            super(request.acks(), request.timeoutMs(), context.executor(), partitionCount(request));
+            this.context = context;
+        }
+
+        void noteBatch(RecordBatch batch) {
+            if (batch == null || !batch.isTransactional()) {
+                return;
+            }
+            hasTransactionalRecords = true;
+            if (batch.hasProducerId()) {
+                hasSeveralProducers |= transactionalProducerId != RecordBatch.NO_PRODUCER_ID
+                        && transactionalProducerId != batch.producerId();
+                transactionalProducerId = batch.producerId();
+            }
+        }
+
+        /**
+         * All records of a transaction must belong to its id and to one producer. Otherwise nothing of the request is
+         * written.
+         */
+        void refuseIfNoProperTransaction(String transactionalId) {
+            if (hasTransactionalRecords && (transactionalId == null || hasSeveralProducers)) {
+                Errors reason = transactionalId == null
+                        ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                        : Errors.INVALID_PRODUCER_ID_MAPPING;
+                appends().forEach(append -> append.refuse(reason, null));
+            }
+        }
+
+        /** Checks the permission for the transactional id, which covers the whole request, and then for each topic. */
+        void refuseUnauthorized(ProduceRequestData request) {
+            String transactionalId = request.transactionalId();
+            if (hasTransactionalRecords && transactionalId == null) {
+                return;
+            }
+            if (hasTransactionalRecords
+                    && !context.authorize(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, transactionalId)) {
+                appends().forEach(append -> append.refuse(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null));
+                return;
+            }
+            Predicate<String> allowed = Permissions.allowed(
+                    context, AclOperation.WRITE, ResourceType.TOPIC, request.topicData(), TopicProduceData::name);
+            for (PartitionAppend append : appends()) {
+                if (!allowed.test(append.topic())) {
+                    append.refuse(Errors.TOPIC_AUTHORIZATION_FAILED, null);
+                }
+            }
+        }
+
+        private static int partitionCount(ProduceRequestData request) {
+            int count = 0;
+            for (TopicProduceData topic : request.topicData()) {
+                count += topic.partitionData().size();
+            }
+            return count;
+        }
+
+        @Override
+        protected String connection() {
+            return context.connectionId();
+        }
+
+        @Override
+        protected void onRecordsAppended() {
+            context.releaseRequest();
+        }
+
+        @Override
+        protected boolean countsTime() {
+            return context.quota().countsTime();
+        }
+
+        @Override
+        protected void addTimeNs(long appendNs) {
+            context.quota().addTimeNs(appendNs);
+        }
+
+        @Override
+        protected boolean isAbandoned() {
+            return !context.isConnected();
+        }
+
+        @Override
+        protected void onComplete() {
+            if (requiredAcks() == 0) {
+                completeWithoutResponse();
+            } else {
+                context.respond(response());
+            }
+        }
+
+        /**
+         * With acks=0 the only way to report a failure is to close the connection. The producer then requests new
+         * metadata.
+         */
+        private void completeWithoutResponse() {
+            for (PartitionAppend append : appends()) {
+                if (append.error() != Errors.NONE) {
+                    context.closeConnection("Produce with acks=0 to " + append.topic() + "-" + append.partition()
+                            + " failed: " + append.error());
+                    return;
+                }
+            }
+            context.noResponse();
+        }
+
+        private ProduceResponseData response() {
+            ProduceResponseData response = new ProduceResponseData();
+            TopicProduceResponse topic = null;
+            List<PartitionAppend> appends = appends();
+            for (int i = 0; i < appends.size(); i++) {
+                PartitionAppend append = appends.get(i);
+                if (topic == null || !topic.name().equals(append.topic())) {
+                    topic = new TopicProduceResponse().setName(append.topic());
+                    response.responses().add(topic);
+                }
+                topic.partitionResponses().add(partitionResponse(append));
+            }
+            return response;
+        }
+
+        private static PartitionProduceResponse partitionResponse(PartitionAppend append) {
+            PartitionProduceResponse response = new PartitionProduceResponse()
+                    .setIndex(append.partition())
+                    .setErrorCode(append.error().code());
+            if (append.info() != null) {
+                return response.setBaseOffset(append.info().firstOffset())
+                        .setLogAppendTimeMs(append.info().logAppendTime())
+                        .setLogStartOffset(append.info().logStartOffset());
+            }
+            response.setBaseOffset(-1).setLogAppendTimeMs(-1).setLogStartOffset(append.logStartOffset());
+            if (append.failure() instanceof TransactionCheck.Refusal refused) {
+                response.setErrorMessage(refused.getMessage());
+            } else if (append.failure() instanceof RecordValidationException refused) {
+                response.setErrorMessage(refused.getMessage());
+                for (RecordError error : refused.recordErrors()) {
+                    response.recordErrors()
+                            .add(new BatchIndexAndErrorMessage()
+                                    .setBatchIndex(error.batchIndex())
+                                    .setBatchIndexErrorMessage(error.message()));
+                }
+            }
+            return response;
+        }
+    }
+}
