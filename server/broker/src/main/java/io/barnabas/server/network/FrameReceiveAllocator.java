@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
  * current frame, the size of a read adapts to the previous reads and their number of requests. So a client that sends
  * very many small requests gets the same time as the others.
  */
-final class FrameReceiveAllocator implements RecvByteBufAllocator {
+public final class FrameReceiveAllocator implements RecvByteBufAllocator {
     /** The number of requests after which a connection stops reading in one iteration of its event loop. */
     static final int MAX_REQUESTS_PER_TURN = 64;
 
@@ -27,7 +27,7 @@ final class FrameReceiveAllocator implements RecvByteBufAllocator {
     private int limitBytes = FIRST_BYTES;
     private int requests;
 
-    FrameReceiveAllocator(FrameAccumulator accumulator) {
+    public FrameReceiveAllocator(FrameAccumulator accumulator) {
         this.accumulator = accumulator;
     }
 
@@ -39,12 +39,12 @@ final class FrameReceiveAllocator implements RecvByteBufAllocator {
     }
 
     /** Counts a request that has begun in this iteration. */
-    void onRequest() {
+    public void onRequest() {
         requests++;
     }
 
     /** Ends the iteration. The next one reads less if this one read too many requests. */
-    void onTurnEnd() {
+    public void onTurnEnd() {
         if (requests > MAX_REQUESTS_PER_TURN) {
             limitBytes = Math.max(MIN_BYTES, limitBytes / 2);
         } else if (requests < MAX_REQUESTS_PER_TURN / 2) {

@@ -16,7 +16,7 @@
  *       does not read its responses, files included.
  * </ul>
  *
- * <p>{@code NettyBrokerLinks} provides this broker's outgoing connections for {@code server.link}.
+ * <p>This broker's connections to other brokers are in {@code server.network.outgoing}.
  *
  * <p>The APIs are implemented in {@code server.handler}. No code here may block a network thread.
  */

@@ -19,6 +19,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.network.outgoing.NettyBrokerLinks;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -36,7 +36,7 @@ import io.barnabas.server.handler.TestBroker;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
-import io.barnabas.server.network.NettyBrokerLinks;
+import io.barnabas.server.network.outgoing.NettyBrokerLinks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

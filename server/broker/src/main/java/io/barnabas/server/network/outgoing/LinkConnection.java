@@ -1,4 +1,4 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.message.ApiMessages;
@@ -16,6 +16,7 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.LinkException;
+import io.barnabas.server.network.FrameReceiveAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

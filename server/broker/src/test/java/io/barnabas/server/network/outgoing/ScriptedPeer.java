@@ -1,4 +1,4 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.MessageReader;

@@ -1,4 +1,4 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.outgoing;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.DaemonThreads;
 import io.netty.util.NetUtil;

@@ -1,4 +1,4 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
