@@ -5,4 +5,4 @@ case "$*" in
   *) reader=(--line-reader io.confluent.kafka.formatter.AvroMessageReader) ;;
 esac
 : "${KAFKA_HEAP_OPTS:=-Xmx512M}"; export KAFKA_HEAP_OPTS
-exec "$(dirname "$0")/kafka-run-class.sh" io.barnabas.tools.ConsoleProducer "${reader[@]}" "$@"
+exec "$(dirname "$0")/kafka-run-class.sh" io.barnabas.tools.console.ConsoleProducer "${reader[@]}" "$@"

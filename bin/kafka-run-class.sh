@@ -53,9 +53,10 @@ class=${1-}
 
 # People call tools by Apache's class names, which have moved between packages from release to release.
 case $class in
-  kafka.admin.* | kafka.tools.* | org.apache.kafka.tools.* | org.apache.zookeeper.*)
+  kafka.admin.* | kafka.tools.* | org.apache.kafka.tools.* | org.apache.zookeeper.* | io.barnabas.tools.*)
     case ${class##*.} in
-      ConsoleConsumer | ConsoleProducer | TopicCommand) class=io.barnabas.tools.${class##*.} ;;
+      ConsoleConsumer | ConsoleProducer) class=io.barnabas.tools.console.${class##*.} ;;
+      TopicCommand) class=io.barnabas.tools.topics.TopicCommand ;;
       BrokerApiVersionsCommand | ClusterTool | ConfigCommand | DelegationTokenCommand | DeleteRecordsCommand | \
         FeatureCommand | GetOffsetShell | LeaderElectionCommand | LogDirsCommand | ReplicaVerificationTool | \
         ZkSecurityMigrator) class=io.barnabas.tools.admin.${class##*.} ;;

@@ -1,2 +1,2 @@
 @echo off
-"%~dp0kafka-run-class.bat" io.barnabas.tools.TopicCommand %*
+"%~dp0kafka-run-class.bat" io.barnabas.tools.topics.TopicCommand %*

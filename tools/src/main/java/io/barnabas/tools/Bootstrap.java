@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that name the brokers: the current one, and two from older documents. A Picocli mixin. */
-final class Bootstrap {
+public final class Bootstrap {
     private static final int ZOOKEEPER_TIMEOUT_MS = 6000;
 
     @Heading("Connection")
@@ -26,7 +26,7 @@ final class Bootstrap {
     String zooKeeper;
 
     /** @throws UsageException if none of the options is there */
-    void require() {
+    public void require() {
         if (bootstrapServer == null && brokerList == null && zooKeeper == null) {
             throw UsageException.missing("bootstrap-server");
         }
@@ -38,7 +38,7 @@ final class Bootstrap {
      * @throws UsageException if none of the options is there
      * @throws ToolException if only ZooKeeper is given and it has no registered broker
      */
-    String servers(PrintStream err) {
+    public String servers(PrintStream err) {
         require();
         if (bootstrapServer != null) {
             return bootstrapServer;

@@ -167,9 +167,9 @@ class StartScriptsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "kafka.admin.TopicCommand, io.barnabas.tools.TopicCommand",
-        "org.apache.kafka.tools.consumer.ConsoleConsumer, io.barnabas.tools.ConsoleConsumer",
-        "kafka.tools.ConsoleProducer, io.barnabas.tools.ConsoleProducer",
+        "kafka.admin.TopicCommand, io.barnabas.tools.topics.TopicCommand",
+        "org.apache.kafka.tools.consumer.ConsoleConsumer, io.barnabas.tools.console.ConsoleConsumer",
+        "kafka.tools.ConsoleProducer, io.barnabas.tools.console.ConsoleProducer",
         "kafka.admin.ConfigCommand, io.barnabas.tools.admin.ConfigCommand",
         "org.apache.kafka.tools.GetOffsetShell, io.barnabas.tools.admin.GetOffsetShell",
         "kafka.tools.DumpLogSegments, io.barnabas.tools.dump.DumpLogSegments",

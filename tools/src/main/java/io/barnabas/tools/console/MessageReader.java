@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.producer.ProducerRecord;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.topics;
 
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.Config;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.serialization.Deserializer;
 import io.barnabas.clients.serialization.Deserializers;

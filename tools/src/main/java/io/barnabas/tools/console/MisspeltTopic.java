@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.cli.Spelling;
 import io.barnabas.clients.BootstrapServers;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.serialization.SerializationException;
@@ -7,6 +7,7 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordText;
 import io.barnabas.schema.serde.SchemaPrefix;
+import io.barnabas.tools.ToolException;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.function.Consumer;

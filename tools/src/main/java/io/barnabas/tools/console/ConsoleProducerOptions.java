@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.cli.Choices;
 import io.barnabas.cli.GivenOptions;
@@ -6,6 +6,11 @@ import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.producer.ProducerConfig;
+import io.barnabas.tools.Bootstrap;
+import io.barnabas.tools.KeyValues;
+import io.barnabas.tools.SharedHelp;
+import io.barnabas.tools.Tool;
+import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.common.message.GroupMetadataKey;
 import io.barnabas.common.message.GroupMetadataValue;
@@ -8,6 +8,7 @@ import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.tools.ToolException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 

@@ -1,10 +1,12 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.common.record.TimestampType;
+import io.barnabas.tools.Tool;
+import io.barnabas.tools.ToolException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

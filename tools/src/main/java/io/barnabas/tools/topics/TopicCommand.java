@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.topics;
 
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
@@ -18,6 +18,11 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Hints;
+import io.barnabas.tools.ReplicaAssignments;
+import io.barnabas.tools.Tool;
+import io.barnabas.tools.ToolException;
+import io.barnabas.tools.TopicFilter;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;

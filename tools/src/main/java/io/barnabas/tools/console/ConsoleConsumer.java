@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
@@ -9,6 +9,9 @@ import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.tools.ShownFailure;
+import io.barnabas.tools.Tool;
+import io.barnabas.tools.ToolException;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

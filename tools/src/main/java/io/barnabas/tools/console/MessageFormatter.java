@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.consumer.ConsumerRecord;
 import java.io.IOException;

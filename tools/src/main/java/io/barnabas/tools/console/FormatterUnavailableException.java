@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 /** A formatter cannot work, for example without its schema registry. The record may be fine and must not be skipped. */
 final class FormatterUnavailableException extends RuntimeException {

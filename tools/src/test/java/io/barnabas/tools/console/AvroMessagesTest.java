@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,6 +12,8 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.SerializationException;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.TimestampType;
+import io.barnabas.tools.KeyValues;
+import io.barnabas.tools.ToolException;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,10 @@
-package io.barnabas.tools;
+package io.barnabas.tools.topics;
 
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.Bootstrap;
+import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,11 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.message.TransactionLogValue;
+import io.barnabas.tools.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

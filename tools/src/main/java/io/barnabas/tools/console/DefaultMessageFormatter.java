@@ -1,9 +1,10 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.serialization.Deserializer;
 import io.barnabas.common.record.Header;
+import io.barnabas.tools.ShownFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.record.Header;
+import io.barnabas.tools.ToolException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;

@@ -1,10 +1,14 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.cli.Choices;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.ConsumerConfig;
+import io.barnabas.tools.Bootstrap;
+import io.barnabas.tools.KeyValues;
+import io.barnabas.tools.SharedHelp;
+import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;

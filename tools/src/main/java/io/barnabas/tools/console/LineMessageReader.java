@@ -1,7 +1,8 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.record.Header;
+import io.barnabas.tools.ToolException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

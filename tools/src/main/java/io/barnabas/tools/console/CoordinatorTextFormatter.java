@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.common.message.GroupMetadataValue;
@@ -6,6 +6,7 @@ import io.barnabas.common.message.GroupMetadataValue.MemberMetadata;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.message.TransactionLogValue;
+import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.barnabas.tools;
+package io.barnabas.tools.console;
 
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
@@ -8,6 +8,10 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.tools.Hints;
+import io.barnabas.tools.ShownFailure;
+import io.barnabas.tools.Tool;
+import io.barnabas.tools.ToolException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
