@@ -1,4 +1,4 @@
-@import io.barnabas.console.page.GroupPage.Group
+@import io.barnabas.console.groups.GroupPage.Group
 @param Group page
 @if(page.canBeDeleted())
   <form action="/actions/delete-group">

@@ -1,5 +1,5 @@
 @import io.barnabas.console.page.Frame
-@import io.barnabas.console.page.GraphsPage.Graphs
+@import io.barnabas.console.history.GraphsPage.Graphs
 @param Frame frame
 @param Graphs page
 @template.layout(frame = frame, content = @`

@@ -1,5 +1,5 @@
 @import io.barnabas.console.page.Frame
-@import io.barnabas.console.page.GroupPage.Group
+@import io.barnabas.console.groups.GroupPage.Group
 @param Frame frame
 @param Group page
 @template.layout(frame = frame, content = @`

@@ -1,5 +1,5 @@
 @import io.barnabas.console.page.Frame
-@import io.barnabas.console.page.GroupsPage.Groups
+@import io.barnabas.console.groups.GroupsPage.Groups
 @param Frame frame
 @param Groups page
 @template.layout(frame = frame, content = @`

@@ -1,4 +1,4 @@
-@import io.barnabas.console.page.GroupTable.Row
+@import io.barnabas.console.groups.GroupTable.Row
 @import java.util.List
 @param List<Row> rows
 <table>

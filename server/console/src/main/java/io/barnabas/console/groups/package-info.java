@@ -1,2 +1,2 @@
-/** Consumer groups, their members, and how far they are behind the ends of their partitions. */
+/** Consumer groups, their members and their lag, and the pages that show them. */
 package io.barnabas.console.groups;

@@ -1,2 +1,2 @@
-/** The pages of the console, and the threads that make them. */
+/** The parts that all pages share: frame, templates, addresses, formats, and the threads that make pages. */
 package io.barnabas.console.page;

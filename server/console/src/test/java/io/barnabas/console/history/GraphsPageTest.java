@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.access.FakeUser;
-import io.barnabas.console.page.GraphsPage;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import java.util.Map;

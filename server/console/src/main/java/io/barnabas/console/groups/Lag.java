@@ -1,6 +1,6 @@
-package io.barnabas.console.page;
+package io.barnabas.console.groups;
 
-import io.barnabas.console.groups.GroupOffset;
+import io.barnabas.console.page.Format;
 import java.util.Collection;
 import java.util.LongSummaryStatistics;
 import java.util.Map;

@@ -1,9 +1,15 @@
-package io.barnabas.console.page;
+package io.barnabas.console.groups;
 
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionOffsets;
-import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.page.Address;
+import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Page;
+import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.util.ArrayList;

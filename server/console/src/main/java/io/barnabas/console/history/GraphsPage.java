@@ -1,11 +1,12 @@
-package io.barnabas.console.page;
+package io.barnabas.console.history;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
-import io.barnabas.console.history.Graph;
-import io.barnabas.console.history.History;
-import io.barnabas.console.history.Measure;
+import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Page;
+import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.barnabas.console.page;
+package io.barnabas.console.groups;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
@@ -7,9 +7,7 @@ import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionOffsets;
-import io.barnabas.console.groups.ClusterGroups;
-import io.barnabas.console.groups.GroupOffset;
-import io.barnabas.console.groups.MemberAssignment;
+import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.barnabas.console.page;
+package io.barnabas.console.groups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +10,10 @@ import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMembe
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
-import io.barnabas.console.page.GroupTable.Readers;
+import io.barnabas.console.groups.GroupTable.Readers;
+import io.barnabas.console.page.Html;
+import io.barnabas.console.page.PathPrefix;
+import io.barnabas.console.page.Templates;
 import io.barnabas.http.Response;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.barnabas.console.page;
+package io.barnabas.console.groups;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
@@ -7,9 +7,13 @@ import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionOffsets;
-import io.barnabas.console.groups.ClusterGroups;
-import io.barnabas.console.groups.GroupOffset;
-import io.barnabas.console.groups.MemberAssignment;
+import io.barnabas.console.page.Address;
+import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Page;
+import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.util.Comparator;
