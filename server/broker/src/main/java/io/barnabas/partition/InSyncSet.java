@@ -91,7 +91,7 @@ public final class InSyncSet {
      *
      * @param followerStartOffset the follower's log start offset
      */
-    public Replica idleFollower(ReadPosition fetch, long followerStartOffset) {
+    public @Nullable Replica idleFollower(ReadPosition fetch, long followerStartOffset) {
         if (!(partition.state() instanceof Leader leader) || !leader.isInSync(fetch.replicaId())) {
             return null;
         }
@@ -109,7 +109,7 @@ public final class InSyncSet {
     }
 
     /** The progress of the follower on that broker, or null if there is none. */
-    public Replica.Progress progressOf(int brokerId) {
+    public Replica.@Nullable Progress progressOf(int brokerId) {
         Replica follower = partition.state() instanceof Leader leader ? leader.follower(brokerId) : null;
         return follower == null ? null : follower.progress();
     }
