@@ -372,14 +372,19 @@ public final class StoreController implements Controller {
 
     /** Called when the controller's znode was created, changed or deleted. Operators delete it to force an election. */
     private void onControllerChange() {
+        if (term == null && !electing && standby.shouldYield()) {
+            activeControllerId = -1;
+            events.putLater(this::checkController, YIELD_MS);
+        } else {
+            checkController();
+        }
+    }
+
+    /** Reads the controller's znode and watches it again, whether or not this broker has been elected meanwhile. */
+    private void checkController() {
         ControllerTerm current = term;
         if (current == null) {
-            if (standby.shouldYield()) {
-                activeControllerId = -1;
-                events.putLater(this::elect, YIELD_MS);
-            } else {
-                elect();
-            }
+            elect();
             return;
         }
         election.isStillOurs(watch())
@@ -395,7 +400,7 @@ public final class StoreController implements Controller {
 
     private void resignAndElect(String reason) {
         resign(reason);
-        elect();
+        onControllerChange();
     }
 
     private void resign(String reason) {

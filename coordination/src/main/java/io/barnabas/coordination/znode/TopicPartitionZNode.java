@@ -64,6 +64,9 @@ public final class TopicPartitionZNode {
                 fields.integers("isr"),
                 (byte) fields.integer("leader_recovery_state", LeaderAndIsr.RECOVERED),
                 version);
+        if (leaderAndIsr.leader() < LeaderAndIsr.NO_LEADER) {
+            throw new IllegalArgumentException(statePath(partition) + ": not a leader: " + leaderAndIsr.leader());
+        }
         return new PartitionRegistration(leaderAndIsr, fields.integer("controller_epoch"));
     }
 }

@@ -10,6 +10,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
@@ -119,6 +120,55 @@ class LargeClusterTest {
         assertFalse(cluster.controllers.get(4).isActive());
         assertEquals(List.of(2, 3, 4), withImage(cluster));
         StandbyZNode.PATHS.forEach(slot -> assertNotNull(cluster.server.peek(slot)));
+    }
+
+    @Test
+    void shouldResignAfterAnElectionThatItHasWonWithoutBeingAStandby() {
+        // Given: the standbys hold their slots, but do nothing
+        StubCluster cluster = cluster(5, 1, 2);
+        cluster.start(0, 1, 2, 3);
+        cluster.controllers.remove(1).close();
+        cluster.controllers.remove(2).close();
+        cluster.kill(0);
+        cluster.timeline.advance(100);
+        assertFalse(cluster.controllers.get(3).isActive());
+        cluster.timeline.advance(1_000);
+        assertTrue(cluster.controllers.get(3).isActive());
+
+        // When
+        cluster.stores
+                .get(4)
+                .multi(List.of(
+                        Write.delete(ControllerZNode.PATH, -1),
+                        Write.createEphemeral(ControllerZNode.PATH, ControllerZNode.encode(4, 0))));
+        cluster.timeline.advance(100);
+
+        // Then
+        assertFalse(cluster.controllers.get(3).isActive());
+    }
+
+    @Test
+    void shouldTreatALeaderThatStandsForADeletionAsInvalidData() {
+        // Given
+        StubCluster cluster = cluster(5, 1, 2);
+        TopicPartition broken = new TopicPartition("t0", 0);
+        PartitionRegistration state =
+                new PartitionRegistration(new LeaderAndIsr(LeaderAndIsr.LEADER_DURING_DELETE, List.of(1)), 1);
+        cluster.server.write(
+                List.of(Write.setData(TopicPartitionZNode.statePath(broken), TopicPartitionZNode.encode(state), 0)));
+
+        // When
+        cluster.start(0);
+
+        // Then
+        assertEquals(
+                LeaderAndIsr.NO_LEADER,
+                cluster.controllers
+                        .get(0)
+                        .image()
+                        .orElseThrow()
+                        .partition(broken)
+                        .leader());
     }
 
     private static List<Integer> withImage(StubCluster cluster) {

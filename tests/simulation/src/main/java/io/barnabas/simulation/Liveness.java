@@ -44,6 +44,13 @@ final class Liveness {
                 missing.add("broker " + broker.id() + " does not serve");
             }
         }
+        List<Integer> controllers = cluster.brokers().stream()
+                .filter(broker -> broker.isServing() && broker.controller().isActive())
+                .map(SimBroker::id)
+                .toList();
+        if (controllers.size() != 1) {
+            missing.add("the active controllers are " + controllers);
+        }
         Histories histories = cluster.histories();
         missing.addAll(histories.notWhole());
         if (missing.isEmpty()) {
