@@ -30,12 +30,17 @@ final class Topics {
                 records.add(new ControllerRecord.TopicForgotten(known));
             }
         }
+        List<ControllerEvent> followUps = new ArrayList<>();
         for (TopicAssignment topic : newTopics) {
-            if (!context.hasTopic(topic.topic())) {
+            if (context.hasTopic(topic.topic())) {
+                // It was read again before its first event was decided, and may have more partitions by now.
+                followUps.add(new ControllerEvent.PartitionModifications(topic));
+            } else {
                 addTopic(topic, records, added);
             }
         }
-        return new Decision(records, List.of(), newPartitions(added));
+        followUps.addAll(newPartitions(added));
+        return new Decision(records, List.of(), followUps);
     }
 
     private static void addTopic(TopicAssignment topic, List<ControllerRecord> records, Set<TopicPartition> added) {

@@ -122,6 +122,15 @@ class KafkaControllerTest {
     }
 
     @Test
+    void shouldLeadPartitionsThatWereAddedBeforeTheirTopicWasDecided() {
+        String text = withT().on(new TopicChange(Set.of("t"), List.of(topic("t", List.of(1, 2), List.of(2)))));
+
+        assertEquals(
+                "create t-1 leader=2 epoch=0 isr=[2] by=7",
+                text.lines().findFirst().orElse(""));
+    }
+
+    @Test
     void shouldLeadAddedPartitionsOnly() {
         assertEquals(
                 """
