@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
@@ -40,6 +41,8 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     /** Fewer znodes are read one by one. So the tools of a small cluster never surprise an old server. */
     private static final int MIN_MULTI_READ = 8;
 
+    private static final int MAX_LOST_NEW_REQUESTS = 2;
+
     static final String IDENTITY_ADVICE = "It does not know the identity of the client. A server with SASL needs"
             + " authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in its zookeeper.properties";
 
@@ -50,6 +53,10 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     private final RequestLimit limit;
     /** A server before 3.6 closes the connection after a request that it does not know, so it gets no second one. */
     private volatile boolean oldServer;
+    /** The client misses that server's refusal if it overtakes other replies. So lost connections count, too. */
+    private final AtomicInteger lostNewRequests = new AtomicInteger();
+
+    private volatile boolean newServer;
     /** Znodes were found that are too large to be read together. */
     private volatile boolean largeNodes;
     /** The last change of a persistent watch. A repeated request must not overtake the next one. */
@@ -77,13 +84,29 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
         List<CompletableFuture<List<Optional<Node>>>> reads = new ArrayList<>();
         for (List<String> chunk : Futures.chunks(paths, Math.max(1, limit.maxBytes() / BYTES_PER_READ))) {
-            reads.add(
-                    oldServer || largeNodes || chunk.size() < MIN_MULTI_READ
-                            ? getEach(chunk)
-                            : multiRead(chunk).exceptionallyCompose(failure -> getEach(chunk)));
+            if (oldServer || largeNodes || chunk.size() < MIN_MULTI_READ) {
+                reads.add(getEach(chunk));
+            } else {
+                // One lost connection fails all chunks, and must count once.
+                var read = reads.isEmpty() ? learningVersion(multiRead(chunk)) : multiRead(chunk);
+                reads.add(read.exceptionallyCompose(failure -> getEach(chunk)));
+            }
         }
         return Futures.values(reads)
                 .thenApply(chunks -> chunks.stream().flatMap(List::stream).toList());
+    }
+
+    /** Concludes from the outcome of a request of ZooKeeper 3.6 whether the server knows such requests. */
+    private <T> CompletableFuture<T> learningVersion(CompletableFuture<T> request) {
+        return request.whenComplete((result, thrown) -> {
+            if (thrown == null) {
+                newServer = true;
+            } else if (!newServer
+                    && MetadataStoreException.codeOf(thrown) == MetadataStoreException.Code.CONNECTION_LOSS
+                    && lostNewRequests.incrementAndGet() >= MAX_LOST_NEW_REQUESTS) {
+                oldServer = true;
+            }
+        });
     }
 
     /** It is not repeated: a reply that is too large would break every connection. */
@@ -138,19 +161,19 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                 watch.onChange(event.getPath().substring(chroot.length()));
             }
         };
-        return changeTreeWatch(path, (curator, callback) -> curator.watchers()
+        return learningVersion(changeTreeWatch(path, Delivery.ONCE, (curator, callback) -> curator.watchers()
                 .add()
                 .withMode(AddWatchMode.PERSISTENT_RECURSIVE)
                 .inBackground(callback)
                 .usingWatcher(watcher)
-                .forPath(absolute(path)));
+                .forPath(absolute(path))));
     }
 
     @Override
     public void unwatchTree(String path) {
         // The removal of one watcher leaves the watch on the server, and servers before 3.9 cannot select persistent
         // ones.
-        changeTreeWatch(path, (curator, callback) -> curator.watchers()
+        changeTreeWatch(path, Delivery.REPEATED, (curator, callback) -> curator.watchers()
                         .removeAll()
                         .ofType(Watcher.WatcherType.Any)
                         .inBackground(callback)
@@ -158,12 +181,13 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                 .whenComplete((nothing, thrown) -> LOG.debug("Ended the watch of {}", path, thrown));
     }
 
-    private synchronized CompletableFuture<Void> changeTreeWatch(String path, ZooKeeperSession.Operation change) {
+    private synchronized CompletableFuture<Void> changeTreeWatch(
+            String path, Delivery delivery, ZooKeeperSession.Operation change) {
         CompletableFuture<Void> changed = treeWatches
                 .handle((nothing, thrown) -> oldServer)
                 .thenCompose(unsupported -> unsupported
                         ? CompletableFuture.failedFuture(failure(Code.UNIMPLEMENTED.intValue(), path))
-                        : session.send(path, Delivery.REPEATED, change, event -> checked(event, path)))
+                        : session.send(path, delivery, change, event -> checked(event, path)))
                 .thenApply(event -> null);
         treeWatches = changed;
         return changed;

@@ -26,6 +26,8 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     private final Path work;
     private final List<Member> members;
     private boolean withMetrics;
+    /** The release of Apache Kafka whose ZooKeeper runs instead of ours, or null. */
+    private String apacheRelease;
 
     /** A server with its ports and processes. Ids start at 1. */
     private static final class Member {
@@ -89,6 +91,13 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         return started(ensemble);
     }
 
+    /** Starts the server that a release of Apache Kafka contains. */
+    static ZooKeeperEnsemble ofApache(Path work, String release) {
+        ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, List.of(Place.LOOPBACK));
+        ensemble.apacheRelease = release;
+        return started(ensemble);
+    }
+
     /** The addresses for Prometheus. */
     List<String> metricsAddresses() {
         return members.stream()
@@ -119,6 +128,17 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     }
 
     private void launch(Member member) {
+        if (apacheRelease != null) {
+            String main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+            member.runs.add(ApacheKafka.java(
+                    "zookeeper",
+                    work,
+                    List.of(),
+                    apacheRelease,
+                    main,
+                    properties(member).toString()));
+            return;
+        }
         member.runs.add(Installation.start(
                 work,
                 member.place.prefix(),
