@@ -14,6 +14,7 @@ import io.barnabas.common.message.ControlledShutdownRequestData;
 import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -21,7 +22,14 @@ import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.metadata.UpdateMetadata;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinkException.Cause;
@@ -33,10 +41,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -113,6 +123,32 @@ class NettyBrokerLinksTest {
             assertEquals(first.correlationId() + 1, peer.requests.take().correlationId());
             assertEquals(1, peer.connections(), "all over one connection");
             assertTrue(refused.isEmpty());
+        }
+    }
+
+    @Test
+    void shouldSendLargeSharedMetadataInChunksAndBeforeLaterRequests() throws Exception {
+        List<PartitionImage> partitions = IntStream.range(0, 50_000)
+                .mapToObj(index -> new PartitionImage(index, ReplicaAssignment.of(List.of(1, 2)))
+                        .withRegistration(new PartitionRegistration(new LeaderAndIsr(1, List.of(1)), 1), 0))
+                .toList();
+        short version = 8;
+        EncodedUpdateMetadata metadata = UpdateMetadata.encode(
+                        MetadataImage.EMPTY, 1, version, true, Map.of("t", partitions), (topic, state) -> state)
+                .withBrokerEpoch(42);
+        assertEquals(42, metadata.decode().brokerEpoch());
+        // The peer finds the second request only if the first has exactly the length that it announces.
+        try (ScriptedPeer peer = new ScriptedPeer(request -> request.api() == ApiKeys.UPDATE_METADATA
+                ? ScriptedPeer.frame(request, new UpdateMetadataResponseData())
+                : shutDown(request))) {
+            BrokerLink link = to(peer.port());
+            Outcomes outcomes = new Outcomes();
+            link.send(metadata, version, PATIENCE_MS, outcomes);
+            ask(link, outcomes, PATIENCE_MS);
+
+            assertEquals(new UpdateMetadataResponseData(), outcomes.next().response());
+            assertEquals(7, ((ControlledShutdownResponseData) outcomes.next().response()).errorCode());
+            assertEquals(1, peer.connections());
         }
     }
 
