@@ -142,7 +142,8 @@ fi
 KAFKA_OPTS="-XX:DumpLoadedClassList=$work/tool-mistake.classlist" \
   timeout 30 "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
-awk '!seen[$0]++' "$work"/tool-*.classlist > "$libs/cds/tool.classlist"
+# Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
+awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' "$work"/tool-*.classlist > "$libs/cds/tool.classlist"
 
 # The lists of the servers are written when they exit.
 kill $registry_pid && wait $registry_pid; registry_pid=
