@@ -193,14 +193,22 @@ class MutationsTest {
     @Test
     void shouldNoticeAnElectionFromOutsideTheInSyncSet() {
         // A new controller reads brokers 0, 1 and 2 as the in-sync set of every partition.
-        expect(
-                "InSyncMeansComplete",
-                store(store -> new BrokenStore(
+        expect("InSyncMeansComplete", new Hooks() {
+            @Override
+            public MetadataStore store(int brokerId, MetadataStore store) {
+                return new BrokenStore(
                         store,
                         writes -> writes,
                         (path, data) -> path.endsWith("/state")
                                 ? data.replaceFirst("\"isr\":\\[[^]]*]", "\"isr\":[0,1,2]")
-                                : data)));
+                                : data);
+            }
+
+            @Override
+            public boolean checksStandbys() {
+                return false;
+            }
+        });
     }
 
     @Test

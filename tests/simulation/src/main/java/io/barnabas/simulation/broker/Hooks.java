@@ -35,6 +35,11 @@ public interface Hooks {
         return store;
     }
 
+    /** False if the store is misread on purpose, to test a rule that is broken later than that of the standbys. */
+    default boolean checksStandbys() {
+        return true;
+    }
+
     /** Wraps the link from one broker to another. */
     default BrokerLink link(int brokerId, int to, BrokerLink link) {
         return link;

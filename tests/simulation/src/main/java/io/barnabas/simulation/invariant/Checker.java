@@ -20,6 +20,7 @@ public final class Checker {
     private final CommittedNeverChanges committedNeverChanges;
     private final CompactedKeepsTheNewest compacted;
     private final StandbysKnowTheStore standbys;
+    private final boolean checksStandbys;
     private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
 
     /** A replica as it was after the last event of its broker. */
@@ -31,7 +32,8 @@ public final class Checker {
     }
 
     /** @param transactions the known transactions */
-    public Checker(Histories histories, Transactions transactions, EventQueue queue) {
+    public Checker(Histories histories, Transactions transactions, EventQueue queue, boolean checksStandbys) {
+        this.checksStandbys = checksStandbys;
         this.histories = histories;
         this.queue = queue;
         this.committedNeverChanges = new CommittedNeverChanges(histories);
@@ -80,7 +82,9 @@ public final class Checker {
     /** A process of this broker has just done something. */
     public void onStep(SimBroker broker) {
         broker.broker().replicaManager().forEachPartition(partition -> look(broker, partition));
-        standbys.onStep(broker);
+        if (checksStandbys) {
+            standbys.onStep(broker);
+        }
     }
 
     /** A broker has compacted a log. */
