@@ -7,10 +7,8 @@ import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.RawTaggedField;
 import io.barnabas.common.protocol.UnsupportedVersionException;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -33,11 +31,10 @@ public final class EncodedUpdateMetadata implements ApiMessage {
 
     /** @param version 5 or later, because older ones have no broker epoch */
     static EncodedUpdateMetadata of(UpdateMetadataRequestData request, short version) {
-        ByteBuf body = Unpooled.buffer();
-        request.write(new MessageWriter(body), version);
-        byte[] head = new byte[2 * Integer.BYTES + (version >= KRAFT_FLAG_VERSION ? 1 : 0) + Long.BYTES];
-        body.readBytes(head);
-        return new EncodedUpdateMetadata(version, head, ByteBufUtil.getBytes(body));
+        byte[] body = MessageWriter.toBytes(request, version);
+        int headBytes = 2 * Integer.BYTES + (version >= KRAFT_FLAG_VERSION ? 1 : 0) + Long.BYTES;
+        return new EncodedUpdateMetadata(
+                version, Arrays.copyOf(body, headBytes), Arrays.copyOfRange(body, headBytes, body.length));
     }
 
     /** The same request for the broker with this epoch. */
@@ -57,10 +54,12 @@ public final class EncodedUpdateMetadata implements ApiMessage {
 
     /** Returns the request as its receiver reads it. */
     public UpdateMetadataRequestData decode() {
-        ByteBuf body =
-                Unpooled.buffer(head.length + shared.length).writeBytes(head).writeBytes(shared);
+        ByteBuffer body = ByteBuffer.allocate(head.length + shared.length)
+                .put(head)
+                .put(shared)
+                .flip();
         UpdateMetadataRequestData request = new UpdateMetadataRequestData();
-        request.read(new MessageReader(body, Integer.MAX_VALUE), version);
+        request.read(new MessageReader(body), version);
         return request;
     }
 
@@ -89,7 +88,8 @@ public final class EncodedUpdateMetadata implements ApiMessage {
         if (writeVersion != version) {
             throw UnsupportedVersionException.onWrite("EncodedUpdateMetadata", writeVersion);
         }
-        writer.buffer().writeBytes(head).writeBytes(shared);
+        writer.writeEncoded(head);
+        writer.writeEncoded(shared);
     }
 
     @Override

@@ -32,8 +32,6 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -157,9 +155,7 @@ final class StubCluster implements BrokerChannel {
         if (request instanceof EncodedUpdateMetadata metadata) {
             encodedBytes += shared.add(metadata.shared()) ? metadata.shared().length : 0;
         } else {
-            ByteBuf bytes = Unpooled.buffer();
-            request.write(new MessageWriter(bytes), version);
-            encodedBytes += bytes.readableBytes();
+            encodedBytes += MessageWriter.toBytes(request, version).length;
         }
         observer.accept(brokerId, request);
         if (silent.contains(brokerId)) {

@@ -4,6 +4,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,6 +27,18 @@ public class MessageWriter {
     /** Appends at the buffer's writer index; the buffer must be able to grow. */
     public MessageWriter(ByteBuf buffer) {
         this.buffer = buffer;
+    }
+
+    /** Returns the bytes of a message. */
+    public static byte[] toBytes(Message message, short version) {
+        ByteBuf bytes = Unpooled.buffer();
+        message.write(new MessageWriter(bytes), version);
+        return ByteBufUtil.getBytes(bytes);
+    }
+
+    /** Bytes that are encoded already, without a length. */
+    public final void writeEncoded(byte[] bytes) {
+        buffer.writeBytes(bytes);
     }
 
     /** The buffer written to. */

@@ -16,11 +16,7 @@ public final class Codec {
     private Codec() {}
 
     public static byte[] encode(ApiMessage message, short version) {
-        ByteBuf buffer = Unpooled.buffer(256);
-        message.write(new MessageWriter(buffer), version);
-        byte[] bytes = new byte[buffer.readableBytes()];
-        buffer.readBytes(bytes);
-        return bytes;
+        return MessageWriter.toBytes(message, version);
     }
 
     public static ApiMessage decodeRequest(short apiKey, short version, byte[] bytes) {

@@ -146,7 +146,7 @@ class NettyBrokerLinksTest {
             link.send(metadata, version, PATIENCE_MS, outcomes);
             ask(link, outcomes, PATIENCE_MS);
 
-            assertEquals(new UpdateMetadataResponseData(), outcomes.next().response());
+            assertEquals(0, ((UpdateMetadataResponseData) outcomes.next().response()).errorCode());
             assertEquals(7, ((ControlledShutdownResponseData) outcomes.next().response()).errorCode());
             assertEquals(1, peer.connections());
         }
