@@ -129,8 +129,10 @@ final class ClusterWatcher {
                         // Reads that were repeated after a lost connection can end in another order.
                         if (read > lastBrokerRead) {
                             lastBrokerRead = read;
-                            registered = brokers;
-                            submitBrokers();
+                            if (!brokers.equals(registered)) {
+                                registered = brokers;
+                                submitBrokers();
+                            }
                         }
                     });
         });
