@@ -3,6 +3,7 @@ package io.barnabas.coordination.controller;
 import io.barnabas.controller.ControllerContext;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +24,16 @@ final class ControllerLogger {
             return;
         }
         String prefix = "[Controller id=" + brokerId + "] ";
-        if (event instanceof ControllerEvent.BrokerChange e) {
+        if (event instanceof ControllerEvent.Startup e) {
+            MetadataImage image = e.state().image();
+            LOG.info(
+                    "{}Taking over {} topics, all live brokers: {}",
+                    prefix,
+                    image.topicCount(),
+                    list(image.brokers().keySet()));
+        } else if (event instanceof ControllerEvent.FullStateDue e) {
+            LOG.info("{}Sending the full state to brokers {}", prefix, list(e.brokers()));
+        } else if (event instanceof ControllerEvent.BrokerChange e) {
             onBrokers(prefix, e.liveBrokers(), known.liveOrShuttingDownBrokers());
         } else if (event instanceof ControllerEvent.ControlledShutdown e) {
             LOG.info("{}Shutting down broker {}", prefix, e.brokerId());

@@ -164,7 +164,7 @@ final class Standby {
             if (mirror == loading) {
                 loaded = true;
                 LOG.info(
-                        "[Controller id={}] Standby controller is ready, with {} topics",
+                        "[Controller id={}] Standby controller is ready, and follows the changes of {} topics",
                         brokerId,
                         loading.image().topicCount());
             }
