@@ -31,7 +31,7 @@ public final class EncodedUpdateMetadata implements ApiMessage {
 
     /** @param version 5 or later, because older ones have no broker epoch */
     static EncodedUpdateMetadata of(UpdateMetadataRequestData request, short version) {
-        byte[] body = MessageWriter.toBytes(request, version);
+        byte[] body = MessageWriter.toBytes(writer -> request.write(writer, version));
         int headBytes = 2 * Integer.BYTES + (version >= KRAFT_FLAG_VERSION ? 1 : 0) + Long.BYTES;
         return new EncodedUpdateMetadata(
                 version, Arrays.copyOf(body, headBytes), Arrays.copyOfRange(body, headBytes, body.length));

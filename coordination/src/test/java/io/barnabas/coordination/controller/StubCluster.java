@@ -155,7 +155,7 @@ final class StubCluster implements BrokerChannel {
         if (request instanceof EncodedUpdateMetadata metadata) {
             encodedBytes += shared.add(metadata.shared()) ? metadata.shared().length : 0;
         } else {
-            encodedBytes += MessageWriter.toBytes(request, version).length;
+            encodedBytes += MessageWriter.toBytes(writer -> request.write(writer, version)).length;
         }
         observer.accept(brokerId, request);
         if (silent.contains(brokerId)) {

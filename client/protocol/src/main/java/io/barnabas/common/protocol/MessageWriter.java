@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Appends the protocol's types to a buffer, in one pass and in the shortest form, byte for byte as Apache Kafka does.
@@ -29,10 +30,10 @@ public class MessageWriter {
         this.buffer = buffer;
     }
 
-    /** Returns the bytes of a message. */
-    public static byte[] toBytes(Message message, short version) {
+    /** Returns the bytes that the function writes. */
+    public static byte[] toBytes(Consumer<MessageWriter> write) {
         ByteBuf bytes = Unpooled.buffer();
-        message.write(new MessageWriter(bytes), version);
+        write.accept(new MessageWriter(bytes));
         return ByteBufUtil.getBytes(bytes);
     }
 

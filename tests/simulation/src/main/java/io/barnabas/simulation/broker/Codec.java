@@ -16,7 +16,7 @@ public final class Codec {
     private Codec() {}
 
     public static byte[] encode(ApiMessage message, short version) {
-        return MessageWriter.toBytes(message, version);
+        return MessageWriter.toBytes(writer -> message.write(writer, version));
     }
 
     public static ApiMessage decodeRequest(short apiKey, short version, byte[] bytes) {
