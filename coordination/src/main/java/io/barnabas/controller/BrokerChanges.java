@@ -53,15 +53,15 @@ final class BrokerChanges {
         if (!state.topicsToDelete().isEmpty()) {
             followUps.add(new ControllerEvent.TopicDeletion(state.topicsToDelete()));
         }
-        followUps.add(new ControllerEvent.BrokersRestarted());
+        followUps.add(new ControllerEvent.BrokersRestarted(state.firstEpochs()));
         followUps.add(new ControllerEvent.LeadersMissing());
         followUps.add(new ControllerEvent.FollowersMissing());
         followUps.add(new ControllerEvent.ReassignmentsResumed());
         return new Decision(List.of(new ControllerRecord.StateLoaded(state)), notices, followUps);
     }
 
-    Decision onBrokersRestarted() {
-        return Decision.ofLeadership(states.withoutRestarted());
+    Decision onBrokersRestarted(Map<Long, Long> firstEpochs) {
+        return Decision.ofLeadership(states.withoutRestarted(firstEpochs));
     }
 
     Decision onLeadersMissing() {

@@ -2,6 +2,7 @@ package io.barnabas.controller;
 
 import io.barnabas.metadata.MetadataImage;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,6 +14,7 @@ import java.util.TreeSet;
  * @param topicsToDelete topics marked for deletion
  * @param runningBrokers the brokers that have been registered for so long that an earlier controller has informed them. A
  *     wrong guess changes only the order in which a broker learns the state
+ * @param firstEpochs by the epoch of a broker that has registered again without a restart, the first epoch of its process
  * @param complete whether every topic could be read; if not, brokers must not treat missing topics as deleted
  */
 public record ClusterState(
@@ -20,10 +22,12 @@ public record ClusterState(
         MetadataImage image,
         Set<String> topicsToDelete,
         Set<Integer> runningBrokers,
+        Map<Long, Long> firstEpochs,
         boolean complete) {
     public ClusterState {
         // Sorted, because a copy of Set.copyOf iterates in a different order in every process.
         topicsToDelete = Collections.unmodifiableSet(new TreeSet<>(topicsToDelete));
         runningBrokers = Set.copyOf(runningBrokers);
+        firstEpochs = Map.copyOf(firstEpochs);
     }
 }

@@ -84,10 +84,10 @@ public sealed interface ControllerEvent {
     }
 
     /** Follow-up: a new controller looks for in-sync replicas that have restarted while no controller was active. */
-    record BrokersRestarted() implements ControllerEvent {
+    record BrokersRestarted(Map<Long, Long> firstEpochs) implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.brokerChanges.onBrokersRestarted();
+            return controller.brokerChanges.onBrokersRestarted(firstEpochs);
         }
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -91,32 +92,42 @@ final class PartitionStateMachine {
     /**
      * Removes members from leaderships and in-sync sets that restarted while there was no controller. They may have
      * lost acknowledged records that were not flushed. This happens only if another live member did not restart.
+     *
+     * @param firstEpochs see {@link ClusterState}. It matters if all members have registered again
      */
-    List<ControllerRecord> withoutRestarted() {
+    List<ControllerRecord> withoutRestarted(Map<Long, Long> firstEpochs) {
         // A broker's epoch is the id of the transaction that registered it.
         long latestEpoch = context.liveOrShuttingDownBrokers().values().stream()
                 .mapToLong(BrokerRegistration::epoch)
                 .max()
                 .orElse(0);
-        Set<TopicPartition> suspects = context.partitionsWhere(
-                state -> state.zxid() < latestEpoch && state.isr().stream().anyMatch(r -> hasRestarted(r, state)));
+        Set<TopicPartition> suspects = context.partitionsWhere(state ->
+                state.zxid() < latestEpoch && state.isr().stream().anyMatch(r -> hasRestarted(r, state, Map.of())));
         return changes(suspects, (partition, now) -> {
             PartitionImage state = Objects.requireNonNull(context.image().partition(partition));
-            List<Integer> stayed = now.isr().stream()
-                    .filter(r -> !hasRestarted(r, state) && context.isReplicaPresent(r, partition))
-                    .toList();
+            List<Integer> stayed = stayed(partition, state, Map.of());
+            if (stayed.isEmpty()) {
+                stayed = stayed(partition, state, firstEpochs);
+            }
+            List<Integer> isr = online(stayed, partition);
             if (stayed.contains(now.leader())) {
                 return Optional.of(now.newLeaderAndIsr(now.leader(), stayed));
             }
             return Election.offline(
                             context.replicas(partition), stayed, r -> context.isReplicaOnline(r, partition), false)
-                    .map(elected -> now.newLeaderAndIsr(elected.leader(), online(stayed, partition)));
+                    .map(elected -> now.newLeaderAndIsr(elected.leader(), isr));
         });
     }
 
-    private boolean hasRestarted(int replica, PartitionImage state) {
+    private List<Integer> stayed(TopicPartition partition, PartitionImage state, Map<Long, Long> firstEpochs) {
+        return state.isr().stream()
+                .filter(r -> !hasRestarted(r, state, firstEpochs) && context.isReplicaPresent(r, partition))
+                .toList();
+    }
+
+    private boolean hasRestarted(int replica, PartitionImage state, Map<Long, Long> firstEpochs) {
         BrokerRegistration broker = context.liveOrShuttingDownBrokers().get(replica);
-        return broker != null && broker.epoch() > state.zxid();
+        return broker != null && firstEpochs.getOrDefault(broker.epoch(), broker.epoch()) > state.zxid();
     }
 
     /** Topics of those partitions that only an unclean election could give a leader. */

@@ -29,7 +29,7 @@ class FailoverTest {
                     new LeaderAndIsr(replicas.get(i).get(0), replicas.get(i)));
         }
         var image = image(brokers(1, 2), List.of(topic(topic, replicas.toArray(new List<?>[0]))), states);
-        return transcript.only(new Startup(new ClusterState(7, image, Set.of(), running, true)));
+        return transcript.only(new Startup(new ClusterState(7, image, Set.of(), running, Map.of(), true)));
     }
 
     private FullStates fullStates() {
@@ -57,6 +57,23 @@ class FailoverTest {
                 startup("t", Set.of(1, 2)));
         assertEquals(Set.of(1, 2), fullStates().waiting());
         assertEquals(Set.of(), fullStates().urgent());
+    }
+
+    @Test
+    void shouldPreferAReplicaThatOnlyLostItsSessionToALeaderThatHasRestarted() {
+        // Given: both have registered since the state was written, but the process of broker 2 is older
+        long later = Transcript.STATE_ZXID + 1;
+        var image = image(
+                List.of(Transcript.broker(1, later), Transcript.broker(2, later + 1)),
+                List.of(topic("t", List.of(1, 2))),
+                Map.of(new TopicPartition("t", 0), new LeaderAndIsr(1, List.of(1, 2))));
+
+        // When
+        String text = transcript.only(
+                new Startup(new ClusterState(7, image, Set.of(), Set.of(), Map.of(later + 1, 102L), true)));
+
+        // Then
+        assertEquals("connect 1\nconnect 2\nchange t-0 leader=2 epoch=1 isr=[2] by=7 from v0\n", text);
     }
 
     @Test

@@ -292,7 +292,7 @@ class KafkaControllerTest {
         older.setRegistration(alone, new PartitionRegistration(byOne, 6), 50);
 
         // When
-        t.on(new ControllerEvent.Startup(new ClusterState(7, older.apply(), Set.of(), Set.of(), true)));
+        t.on(new ControllerEvent.Startup(new ClusterState(7, older.apply(), Set.of(), Set.of(), Map.of(), true)));
 
         // Then
         assertEquals(new LeaderAndIsr(2, 1, List.of(2), LeaderAndIsr.RECOVERED, 1), leaderAndIsr(t, led));

@@ -74,7 +74,7 @@ final class Transcript {
 
     static ClusterState state(
             List<BrokerRegistration> brokers, List<TopicAssignment> topics, Map<TopicPartition, LeaderAndIsr> states) {
-        return new ClusterState(7, image(brokers, topics, states), Set.of(), Set.of(), true);
+        return new ClusterState(7, image(brokers, topics, states), Set.of(), Set.of(), Map.of(), true);
     }
 
     /** The states were written by controller 6, after all brokers had registered. */

@@ -12,6 +12,7 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.coordination.znode.ReregistrationZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ final class BrokerRegistry {
     private final ScheduledExecutorService timer;
     private volatile long brokerEpoch = BrokerRegistration.NO_EPOCH;
     private volatile long lastOwnEpoch = BrokerRegistration.NO_EPOCH;
+    private volatile long firstOwnEpoch = BrokerRegistration.NO_EPOCH;
     private volatile boolean waitedForExpiry;
     private volatile LongConsumer onVanished = epoch -> {};
 
@@ -94,8 +96,12 @@ final class BrokerRegistry {
 
     CompletableFuture<Long> register(BrokerRegistration registration) {
         waitedForExpiry = false;
-        return attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1)
+        boolean again = firstOwnEpoch != BrokerRegistration.NO_EPOCH;
+        return Futures.createMissing(store, again ? ReregistrationZNode.FOLDERS : List.of())
+                .thenCompose(nothing ->
+                        attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1))
                 .thenApply(epoch -> {
+                    firstOwnEpoch = again ? firstOwnEpoch : epoch;
                     brokerEpoch = epoch;
                     lastOwnEpoch = epoch;
                     watch(registration.id(), epoch);
@@ -139,6 +145,9 @@ final class BrokerRegistry {
         String path = BrokerIdZNode.path(registration.id());
         byte[] data = BrokerIdZNode.encode(registration);
         List<Write> writes = new ArrayList<>(before);
+        if (firstOwnEpoch != BrokerRegistration.NO_EPOCH) {
+            writes.add(new Write.Create(ReregistrationZNode.createPath(firstOwnEpoch), null, true, true));
+        }
         writes.add(Write.createEphemeral(path, data));
         // Setting the data again in the same transaction returns the czxid. Apache's brokers do the same.
         writes.add(Write.setData(path, data, 0));

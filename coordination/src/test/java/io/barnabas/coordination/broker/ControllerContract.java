@@ -216,6 +216,25 @@ abstract class ControllerContract {
                 .contains("\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1]"));
     }
 
+    @Test
+    void shouldTellARestartFromASecondRegistrationOfTheSameProcess() {
+        // Given: without a controller, the leader restarts, and its follower loses only its registration
+        controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(0).close();
+        long epoch = clusters.get(1).brokerEpoch();
+        write(store, Write.delete("/brokers/ids/1", MetadataStore.ANY_VERSION));
+        Await.until("broker 1 is back", () -> clusters.get(1).brokerEpoch() > epoch);
+        join(0);
+
+        // When
+        clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+
+        // Then
+        Await.until("broker 1 leads alone", () -> text(store, "/brokers/topics/t/partitions/0/state")
+                .contains("\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1]"));
+    }
+
     private static void write(MetadataStore store, Write write) {
         Await.value(store.multi(List.of(write)));
     }

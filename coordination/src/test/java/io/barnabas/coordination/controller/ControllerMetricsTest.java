@@ -21,6 +21,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +116,8 @@ class ControllerMetricsTest {
         MetadataDelta known = new MetadataDelta(MetadataImage.EMPTY);
         known.setAssignment(T0.topic(), T0.partition(), ReplicaAssignment.of(List.of(1, 2)));
         known.setRegistration(T0, new PartitionRegistration(before, 7), 1);
-        kafka.replay(new ControllerRecord.StateLoaded(new ClusterState(7, known.apply(), Set.of(), Set.of(), true)));
+        kafka.replay(new ControllerRecord.StateLoaded(
+                new ClusterState(7, known.apply(), Set.of(), Set.of(), Map.of(), true)));
 
         // When
         for (LeaderAndIsr next : List.of(
