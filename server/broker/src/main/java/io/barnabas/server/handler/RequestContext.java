@@ -77,6 +77,9 @@ public interface RequestContext extends AuthorizableRequest {
     /** Kafka's name of the connection: {@code localHost:localPort-remoteHost:remotePort-index}. */
     String connectionId();
 
+    /** A connection that was accepted later has a higher number, on any listener. */
+    long connectionNumber();
+
     /** Bytes of the request, its header included. */
     int requestBytes();
 

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,11 +50,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     static final int MAX_IN_FLIGHT = 128;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
+    private static final AtomicLong ACCEPTED = new AtomicLong();
 
     private final ConnectionServices services;
     private final Channel channel;
     private final ListenerEndpoint listener;
     private final int index;
+    final long number = ACCEPTED.incrementAndGet();
     private final ConnectionMemory memory;
     private final FrameAccumulator accumulator;
     private final FrameReceiveAllocator receiveAllocator;

@@ -262,6 +262,11 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
+    public long connectionNumber() {
+        return connection.number;
+    }
+
+    @Override
     public String connectionId() {
         return connection.id();
     }

@@ -190,6 +190,11 @@ public class FakeContext implements RequestContext {
     }
 
     @Override
+    public long connectionNumber() {
+        return 0;
+    }
+
+    @Override
     public String connectionId() {
         return connectionId;
     }

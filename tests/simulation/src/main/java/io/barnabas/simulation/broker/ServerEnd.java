@@ -25,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The broker's end of a connection, with the rules of the socket server: one request at a time unless its handler lets
@@ -34,6 +35,10 @@ public final class ServerEnd implements SimConnection.End {
     /** Handling a request takes no simulated time. The quotas on threads count this instead. */
     public static final long WORK_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
+    /** Only the order of the numbers matters, so runs may share them. */
+    private static final AtomicLong ACCEPTED = new AtomicLong();
+
+    private final long number = ACCEPTED.incrementAndGet();
     private final SimConnection connection;
     private final RequestHandlers handlers;
     private final ScheduledExecutorService loop;
@@ -251,6 +256,11 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public Authorizer authorizer() {
             return handlers.authorizer();
+        }
+
+        @Override
+        public long connectionNumber() {
+            return number;
         }
 
         @Override

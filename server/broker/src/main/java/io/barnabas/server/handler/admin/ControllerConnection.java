@@ -1,0 +1,30 @@
+package io.barnabas.server.handler.admin;
+
+/**
+ * The newest connection on which the controller has spoken. A controller that gets no answer in time sends its request
+ * again on a new connection. TCP may deliver the first copy after later requests, and it would undo them: UpdateMetadata has
+ * no order within a controller epoch.
+ */
+final class ControllerConnection {
+    private int controllerEpoch = -1;
+    private long connectionNumber;
+
+    /**
+     * Passes a request on, unless its controller has spoken on a newer connection. Older controllers are refused later, with
+     * an error.
+     *
+     * @param enqueue must not block
+     * @return whether it was passed on
+     */
+    synchronized boolean admit(int epoch, long number, Runnable enqueue) {
+        if (epoch == controllerEpoch && number < connectionNumber) {
+            return false;
+        }
+        if (epoch >= controllerEpoch) {
+            controllerEpoch = epoch;
+            connectionNumber = number;
+        }
+        enqueue.run();
+        return true;
+    }
+}
