@@ -45,9 +45,12 @@ final class LogTasks {
         every(settings.flushStartOffsetCheckpointMs(), manager::checkpointLogStartOffsets);
         running.add(scheduler.scheduleWithFixedDelay(
                 manager::lookForRoom, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS));
-        every(
-                settings.producerIdExpirationCheckIntervalMs(),
-                () -> logs.forEach(log -> guarded(log, UnifiedLog::removeExpiredProducers)));
+        // As in Apache Kafka, the first check follows a whole interval.
+        long expiryMs = settings.producerIdExpirationCheckIntervalMs();
+        Runnable expire = () -> logs.forEach(log -> guarded(log, UnifiedLog::removeExpiredProducers));
+        if (expiryMs > 0) {
+            running.add(scheduler.scheduleWithFixedDelay(expire, expiryMs, expiryMs, TimeUnit.MILLISECONDS));
+        }
     }
 
     void stop() {
