@@ -12,12 +12,13 @@ public interface SessionListener {
     default void onSessionLost() {}
 
     /**
-     * The registration has disappeared although the session is alive. Other brokers considered this one dead, or an
-     * operator deleted it. This broker must stop acknowledging records, because other leaders are being elected.
+     * ZooKeeper has shown that the registration is over: it has removed it, or has opened a new session. Other leaders
+     * may have been elected. Called before the broker registers again, and never while it cannot use ZooKeeper, because
+     * all brokers may be in that state.
      *
      * @param brokerEpoch the epoch of that registration
      */
-    default void onRegistrationRemoved(long brokerEpoch) {}
+    default void onRegistrationEnded(long brokerEpoch) {}
 
     /** Registered again, under a new broker epoch. */
     default void onReregistered(long brokerEpoch) {}

@@ -333,7 +333,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         if (controller != null) {
             controller.onSessionLost();
         }
-        listeners.forEach(listener -> listener.onRegistrationRemoved(removedEpoch));
+        listeners.forEach(listener -> listener.onRegistrationEnded(removedEpoch));
         FailureMarks.spare(store, current.id(), removedEpoch, environment.time().milliseconds())
                 .whenComplete((nothing, thrown) -> {
                     if (thrown != null) {
@@ -372,6 +372,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
         @Override
         public void onNewSession(long sessionId) {
+            listeners.forEach(listener -> listener.onRegistrationEnded(registry.lastBrokerEpoch()));
             reregister(sessionId);
         }
     }

@@ -379,7 +379,7 @@ abstract class ClusterCoordinationContract {
         List<String> told = Collections.synchronizedList(new ArrayList<>());
         cluster.addSessionListener(new SessionListener() {
             @Override
-            public void onRegistrationRemoved(long removedEpoch) {
+            public void onRegistrationEnded(long removedEpoch) {
                 told.add("removed " + removedEpoch + ", controller=" + controller.isActive() + ", epoch="
                         + cluster.brokerEpoch());
             }

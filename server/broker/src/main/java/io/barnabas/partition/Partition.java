@@ -40,6 +40,7 @@ public final class Partition {
     private final LongSupplier nowMs;
     private final IntPredicate isAlive;
     private volatile PartitionState state = Offline.UNKNOWN;
+    private volatile boolean fenced;
 
     @SuppressWarnings("NullAway.Init") // Set with the first role, and every use here needs a role.
     private volatile PartitionLog log;
@@ -164,6 +165,18 @@ public final class Partition {
     }
 
     /**
+     * A fenced partition refuses readers and writers with NOT_LEADER_OR_FOLLOWER, because its role may be outdated. It
+     * keeps the role: the controller may confirm it, and a pending change of the in-sync set must still count then.
+     */
+    public void setFenced(boolean isFenced) {
+        fenced = isFenced;
+    }
+
+    public boolean isFenced() {
+        return fenced;
+    }
+
+    /**
      * Appends a producer's records, and advances the high watermark if the followers allow it.
      *
      * @param requiredAcks acks of the request: with {@link #ACKS_ALL} the in-sync set must be large enough
@@ -222,7 +235,7 @@ public final class Partition {
      * @return null while the wait continues, NONE when it is satisfied, or the error that ends the wait
      */
     public @Nullable Errors acknowledgement(long requiredOffset, int leaderEpoch) {
-        if (!(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
+        if (fenced || !(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
         PartitionLog current = log;
@@ -387,6 +400,7 @@ public final class Partition {
         if (current instanceof Offline || currentLog == null) {
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "This broker has no replica of " + topicPartition);
         }
+        throwIfFenced();
         if (leaderOnly && !(current instanceof Leader)) {
             throw new ApiException(
                     Errors.NOT_LEADER_OR_FOLLOWER, "This broker does not lead partition " + topicPartition);
@@ -422,8 +436,18 @@ public final class Partition {
                 "Partition " + topicPartition + " is in leader epoch " + current + ", the request says " + requested);
     }
 
+    private void throwIfFenced() {
+        if (fenced) {
+            throw new ApiException(
+                    Errors.NOT_LEADER_OR_FOLLOWER,
+                    "Broker " + localBrokerId + " has lost its registration and waits for its role in "
+                            + topicPartition);
+        }
+    }
+
     private Leader leaderOrThrow() {
         if (state instanceof Leader leader) {
+            throwIfFenced();
             return leader;
         }
         if (state instanceof Offline offline && offline.logFailed()) {

@@ -128,8 +128,8 @@ public final class Broker {
         this.replicaManager = replicaManager(protocol);
         ports.coordination().addSessionListener(new SessionListener() {
             @Override
-            public void onRegistrationRemoved(long brokerEpoch) {
-                replicaManager.fence(brokerEpoch);
+            public void onRegistrationEnded(long brokerEpoch) {
+                replicaManager.fence(brokerEpoch, executors.stateChanges());
             }
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());

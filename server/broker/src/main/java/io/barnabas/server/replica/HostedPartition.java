@@ -169,7 +169,7 @@ final class HostedPartition implements OwnedPartition {
         if (listener == null) {
             return;
         }
-        if (partition.state() instanceof Leader leader) {
+        if (partition.state() instanceof Leader leader && !partition.isFenced()) {
             listener.onLeader(this, leader.leadingSinceEpoch());
             listener.onHighWatermark(this);
         } else {

@@ -241,6 +241,8 @@ final class LeaderAndIsrApplier {
                 } else {
                     partition.makeFollower(leaderAndIsr, log);
                 }
+                // Also if nothing has changed: the controller has confirmed the role.
+                partition.setFenced(false);
                 hosted.tellRole();
             });
         } catch (ApiException e) {

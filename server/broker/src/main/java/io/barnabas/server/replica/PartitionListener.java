@@ -8,12 +8,12 @@ public interface PartitionListener {
     /**
      * This broker leads. Also called when a new leader epoch or in-sync set does not change that.
      *
-     * @param sinceEpoch the first leader epoch of this leadership: the same as before unless the broker has stopped
-     *     leading in between
+     * @param sinceEpoch the first leader epoch of this leadership: the same as before unless another broker may have
+     *     led in between
      */
     void onLeader(OwnedPartition partition, int sinceEpoch);
 
-    /** This broker does not lead (any more): it follows, the replica was stopped or its log directory failed. */
+    /** This broker does not lead (any more): it follows, or the replica is fenced, stopped or on a failed disk. */
     void onResigned(OwnedPartition partition);
 
     /** Called when the high watermark, the in-sync set or the leadership may have changed. */

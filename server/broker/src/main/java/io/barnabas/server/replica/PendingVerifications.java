@@ -49,7 +49,7 @@ final class PendingVerifications implements AppendCheck {
             return join(pending, append);
         }
         Partition partition = hosted.partition();
-        VerificationGuard guard = partition.state() instanceof Leader
+        VerificationGuard guard = partition.state() instanceof Leader && !partition.isFenced()
                 ? partition.log().startVerification(producer.id(), producer.epoch(), batch.baseSequence())
                 : null;
         if (guard == null) {
@@ -108,7 +108,8 @@ final class PendingVerifications implements AppendCheck {
 
     /** The role has changed. The waiting appends check themselves whether they may continue. */
     void onRoleChange() {
-        if (byProducer.isEmpty() || hosted.partition().state() instanceof Leader) {
+        Partition partition = hosted.partition();
+        if (byProducer.isEmpty() || (partition.state() instanceof Leader && !partition.isFenced())) {
             return;
         }
         List<Verification> given = new ArrayList<>(byProducer.values());

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -48,6 +49,7 @@ public final class ReplicaManager {
     private final ReplicaReader reader;
     private final LeaderAndIsrApplier leaderAndIsrApplier;
     private final ReplicaStopper stopper;
+    private final WaitingRoles waitingRoles;
     private final IsrManager isrManager;
     private final AwaitedFollowers awaitedFollowers;
     private final LogDirMoves logDirMoves;
@@ -58,8 +60,11 @@ public final class ReplicaManager {
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
     private final List<Consumer<String>> topicDeletionListeners = new CopyOnWriteArrayList<>();
     private int controllerEpoch = -1;
-    /** The epoch of a registration that was removed while this broker ran. Kept until it gets roles under a later epoch. */
-    private volatile long fencedEpoch = NO_BROKER_EPOCH;
+    /** The epoch of the last registration that has ended while this broker ran. */
+    private volatile long endedEpoch = NO_BROKER_EPOCH;
+
+    /** Whether {@link #fence} waits for the controller's current request. Records are refused meanwhile. */
+    private volatile boolean isFencing;
 
     /**
      * @param config this broker's id and limits
@@ -97,17 +102,17 @@ public final class ReplicaManager {
         ReplicaMetrics.register(metrics, partitions, config.maxTransactionTimeoutMs());
         this.reader = new ReplicaReader(
                 partitions, metadataCache, config.rackAwareReads(), peers.leaderQuota(), time::nanoseconds, traffic);
-        WaitingRoles waiting = new WaitingRoles(config.brokerId());
+        this.waitingRoles = new WaitingRoles(config.brokerId());
         this.awaitedFollowers = new AwaitedFollowers(time::nanoseconds);
         this.leaderAndIsrApplier = new LeaderAndIsrApplier(
                 config.brokerId(),
                 partitions,
                 logs,
-                waiting,
+                waitingRoles,
                 peers.fetchers(),
                 awaitedFollowers,
                 tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
-        this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waiting, peers.fetchers());
+        this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waitingRoles, peers.fetchers());
     }
 
     private HostedPartition host(Partition partition, Executor networkThreads) {
@@ -148,9 +153,6 @@ public final class ReplicaManager {
         if (refusal != Errors.NONE) {
             return new LeaderAndIsrResponseData().setErrorCode(refusal.code());
         }
-        if (request.brokerEpoch() == NO_BROKER_EPOCH || request.brokerEpoch() > fencedEpoch) {
-            fencedEpoch = NO_BROKER_EPOCH;
-        }
         return leaderAndIsrApplier.apply(request, version);
     }
 
@@ -164,13 +166,34 @@ public final class ReplicaManager {
     }
 
     /**
-     * Stops acknowledging records as a leader until a controller assigns new roles. This broker's registration was
-     * removed, so other leaders are being elected.
+     * This broker's registration has ended, so other leaders may have been elected. Each partition refuses clients until
+     * a controller has sent its role for a later registration. Never blocks.
      *
-     * @param removedEpoch the epoch of that registration
+     * @param epoch the epoch of that registration
+     * @param stateChanges the executor of the controller's requests, which keeps the fence in order with them
      */
-    public void fence(long removedEpoch) {
-        fencedEpoch = removedEpoch;
+    public void fence(long epoch, Executor stateChanges) {
+        endedEpoch = epoch;
+        isFencing = true;
+        try {
+            stateChanges.execute(this::fencePartitions);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The partitions are not fenced: this broker is shutting down");
+        }
+    }
+
+    private synchronized void fencePartitions() {
+        LOG.warn(
+                "The registration with broker epoch {} has ended. Partitions and coordinators refuse requests until"
+                        + " the controller has sent their roles again",
+                endedEpoch);
+        waitingRoles.clear();
+        partitions.forEach((tp, hosted) -> hosted.executeAlways(() -> {
+            hosted.partition().setFenced(true);
+            hosted.tellRole();
+            hosted.onRoleChange();
+        }));
+        isFencing = false;
     }
 
     /** Applies StopReplica: stops partitions and deletes their logs if requested. Blocks. */
@@ -223,7 +246,7 @@ public final class ReplicaManager {
                 continue;
             }
             HostedPartition hosted = partitions.get(append.topic(), append.partition());
-            if (fencedEpoch != NO_BROKER_EPOCH) {
+            if (isFencing) {
                 traffic.mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
                 append.refuse(Errors.NOT_LEADER_OR_FOLLOWER, null);
                 operation.onAppended();
@@ -400,7 +423,7 @@ public final class ReplicaManager {
             return Errors.STALE_CONTROLLER_EPOCH;
         }
         long current = brokerEpoch.getAsLong();
-        if (requestBrokerEpoch != NO_BROKER_EPOCH && requestBrokerEpoch < current) {
+        if (requestBrokerEpoch != NO_BROKER_EPOCH && (requestBrokerEpoch < current || requestBrokerEpoch <= endedEpoch)) {
             LOG.warn(
                     "Refused a request for an old registration of this broker. Its broker epoch is {}, the "
                             + "current one is {}",

@@ -54,4 +54,9 @@ final class WaitingRoles {
     Role take(TopicPartition tp) {
         return roles.remove(tp);
     }
+
+    /** Drops all roles. The controller sends them again for the broker's next registration. */
+    void clear() {
+        roles.clear();
+    }
 }

@@ -141,7 +141,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         run(partition, asking, refused);
     }
 
-    /** The partitions that have been led here since the start; some may not be any more. */
+    /** The partitions that are led here. */
     public Iterable<Integer> partitions() {
         return hosted.keySet();
     }
@@ -223,8 +223,11 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
 
     @Override
     public void onResigned(OwnedPartition partition) {
-        Hosted<S> known = hosted.get(partition.partition().topicPartition().partition());
+        int index = partition.partition().topicPartition().partition();
+        Hosted<S> known = hosted.get(index);
         if (known != null && known.owned() == partition) {
+            // After a fence, the next term can have the same epoch. It gets a new state machine, which ignores old loads.
+            hosted.remove(index, known);
             known.machine().resign(Errors.NOT_COORDINATOR);
         }
     }
