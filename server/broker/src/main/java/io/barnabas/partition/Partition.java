@@ -246,6 +246,11 @@ public final class Partition {
         return leader.maximalIsr().size() < minimum ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NONE;
     }
 
+    /** Whether this broker serves as the leader, and its log has all records that it had in this leader epoch. */
+    public boolean hasLedSince(int leaderEpoch) {
+        return !fenced && state instanceof Leader leader && leader.leadingSinceEpoch() <= leaderEpoch;
+    }
+
     /** The offsets that a fetch response contains, without reading records. */
     public LogReadInfo offsetSnapshot(int currentLeaderEpoch) {
         PartitionLog current = readableLog(currentLeaderEpoch, false);

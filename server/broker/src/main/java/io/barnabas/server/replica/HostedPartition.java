@@ -27,6 +27,7 @@ final class HostedPartition implements OwnedPartition {
     private final WaitList deleteWaits = new WaitList();
     private final AppendQueue appends = new AppendQueue(this);
     private final PendingVerifications verifications = new PendingVerifications(this);
+    private final PendingDuplicates duplicates = new PendingDuplicates(this);
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private volatile Uuid topicId = Uuid.ZERO_UUID;
@@ -84,6 +85,11 @@ final class HostedPartition implements OwnedPartition {
     /** What an append must pass, in this order. Used only in events of the partition's owner. */
     List<AppendCheck> checks() {
         return checks;
+    }
+
+    /** Refused batches that may be in the log already. Used only in events of the partition's owner. */
+    PendingDuplicates duplicates() {
+        return duplicates;
     }
 
     /** The positions of followers that wait for an event of the partition's owner, by broker id. Thread-safe. */

@@ -8,6 +8,7 @@ import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.producer.ForgottenBatchException;
 import io.barnabas.storage.validation.AppendOrigin;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
@@ -259,6 +260,9 @@ public final class PartitionAppend {
         leaderEpoch = epoch;
         try {
             info = batch.infoOrThrow();
+        } catch (ForgottenBatchException e) {
+            hosted.duplicates().add(this, e, epoch);
+            return;
         } catch (ApiException e) {
             error = e.error();
             failure = e;
@@ -266,6 +270,15 @@ public final class PartitionAppend {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);
             error = Errors.UNKNOWN_SERVER_ERROR;
         }
+        release();
+        tellOperation();
+    }
+
+    /** The search for the batch's original has ended. Exactly one argument is null. */
+    void finishSearch(LogAppendInfo original, ApiException refusal) {
+        info = original;
+        failure = refusal;
+        error = refusal == null ? Errors.NONE : refusal.error();
         release();
         tellOperation();
     }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * they are needed. A write to the page cache is normally so short that a hand-over would cost more, so this class also
  * tracks whether the directory's writes are slow.
  *
- * <p>The queue holds at most one task per partition.
+ * <p>The queue holds at most two tasks per partition: its events, and a search for a repeated batch.
  */
 final class DiskThreads implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");

@@ -65,11 +65,13 @@ record AppendRules(TopicPartition topicPartition, ProducerStateEntry entry, long
                                 + " (current producer epoch)");
             }
         } else if (!follows(entry.lastSeq(), sequence)) {
-            throw new ApiException(
-                    Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                    "Out of order sequence number for producer " + entry.producerId() + " at offset " + firstOffset
-                            + " in partition " + topicPartition + ": " + sequence + " (incoming seq. number), "
-                            + entry.lastSeq() + " (current end sequence number)");
+            String message = "Out of order sequence number for producer " + entry.producerId() + " at offset "
+                    + firstOffset + " in partition " + topicPartition + ": " + sequence + " (incoming seq. number), "
+                    + entry.lastSeq() + " (current end sequence number)";
+            long maxOffset = entry.maxOffsetIfForgotten(batch);
+            throw maxOffset < 0
+                    ? new ApiException(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, message)
+                    : new ForgottenBatchException(message, batch, maxOffset);
         }
     }
 

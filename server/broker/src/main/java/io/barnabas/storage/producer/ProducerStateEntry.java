@@ -1,6 +1,7 @@
 package io.barnabas.storage.producer;
 
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.Sequences;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,6 +23,9 @@ public final class ProducerStateEntry {
     private int coordinatorEpoch;
     private long lastTimestamp;
     private long currentTxnFirstOffset;
+
+    /** Whether the oldest batch comes from a snapshot, which has dropped the ones before it. */
+    private boolean isFromSnapshot;
 
     ProducerStateEntry(long producerId) {
         this(producerId, RecordBatch.NO_PRODUCER_EPOCH, NO_COORDINATOR_EPOCH, RecordBatch.NO_TIMESTAMP, NO_OFFSET);
@@ -115,6 +119,21 @@ public final class ProducerStateEntry {
         return null;
     }
 
+    /** Returns the highest offset at which the batch can end if a snapshot has dropped it, or a negative number. */
+    long maxOffsetIfForgotten(RecordBatch batch) {
+        if (!isFromSnapshot || batches.size() == NUM_BATCHES_TO_RETAIN) {
+            return NO_OFFSET;
+        }
+        BatchMetadata oldest = batches.getFirst();
+        return Verifications.isAfter(oldest.firstSeq(), batch.lastSequence())
+                ? oldest.firstOffset() - Sequences.decrement(oldest.firstSeq(), batch.lastSequence())
+                : NO_OFFSET;
+    }
+
+    void onLoadedFromSnapshot() {
+        isFromSnapshot = !batches.isEmpty();
+    }
+
     void addBatch(short epoch, BatchMetadata batch) {
         adoptEpoch(epoch);
         if (batches.size() == NUM_BATCHES_TO_RETAIN) {
@@ -138,6 +157,7 @@ public final class ProducerStateEntry {
     private void adoptEpoch(short epoch) {
         if (epoch != producerEpoch) {
             batches.clear();
+            isFromSnapshot = false;
             producerEpoch = epoch;
         }
     }

@@ -320,6 +320,7 @@ public final class ProducerStateManager {
             if (isExpired(entry, nowMs)) {
                 expired.add(entry);
             } else {
+                entry.onLoadedFromSnapshot();
                 producers.put(entry.producerId(), entry);
                 entry.currentTxnFirstOffset().ifPresent(offset -> transactions.begin(entry.producerId(), offset));
             }

@@ -60,7 +60,7 @@ final class Verifications {
     }
 
     /** Whether one sequence number comes after the other. The numbers wrap around. */
-    private static boolean isAfter(int sequence, int other) {
+    static boolean isAfter(int sequence, int other) {
         int distance = (sequence - other) & Integer.MAX_VALUE;
         return distance != 0 && distance < HALF_OF_SEQUENCES;
     }
