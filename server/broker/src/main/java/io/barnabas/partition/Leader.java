@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leaderId this broker
  * @param leaderEpoch epoch of this leadership
- * @param leadingSinceEpoch first epoch since which this broker has led without interruption. Its log still has all records that
+ * @param leadingSinceEpoch first epoch since which this broker has led in every epoch. Its log still has all records that
  *     it appended since then
  * @param leaderEpochStartOffset log end offset when this leadership began: below it the high watermark may lag
  * @param partitionEpoch version of the partition's znode
@@ -46,7 +46,11 @@ public record Leader(
                 followers.add(new Replica(replica, Replica.Progress.unknown(inSync ? nowMs : 0)));
             }
         }
-        int since = before instanceof Leader leader ? leader.leadingSinceEpoch : leaderAndIsr.leaderEpoch();
+        // Another broker may have led in an epoch that this one has not heard of. Its transaction markers would fence
+        // those of a coordinator that kept its first epoch.
+        int since = before instanceof Leader leader && leader.leaderEpoch + 1 == leaderAndIsr.leaderEpoch()
+                ? leader.leadingSinceEpoch
+                : leaderAndIsr.leaderEpoch();
         return new Leader(
                 localBrokerId,
                 leaderAndIsr.leaderEpoch(),

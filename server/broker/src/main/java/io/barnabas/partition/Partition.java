@@ -44,7 +44,7 @@ public final class Partition {
 
     @SuppressWarnings("NullAway.Init") // Set with the first role, and every use here needs a role.
     private volatile PartitionLog log;
-    /** The time at which this broker changed from follower to leader; NEVER once that no longer matters. */
+    /** The time at which this broker took over from another leader; NEVER once that no longer matters. */
     private long takenOverMs = NEVER;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);
@@ -131,8 +131,8 @@ public final class Partition {
             long endOffset = newLog.logEndOffset();
             newLog.assignEpochStartOffset(leaderAndIsr.leaderEpoch(), endOffset);
             next = current.toLeader(leaderAndIsr, localBrokerId, endOffset, nowMs.getAsLong());
-            if (!(current instanceof Leader)) {
-                takenOverMs = current instanceof Follower ? nowMs.getAsLong() : NEVER;
+            if (next.leadingSinceEpoch() == next.leaderEpoch()) {
+                takenOverMs = current instanceof Offline ? NEVER : nowMs.getAsLong();
             }
         }
         state = next;
