@@ -22,6 +22,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.stream.ChunkedStream;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import java.io.ByteArrayInputStream;
@@ -191,6 +192,10 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
 
     /** Closes the connection and returns the unanswered requests. */
     List<PendingRequest> end() {
+        if (!inFlight.isEmpty() && channel.isOpen()) {
+            // A reset. After a normal close, the kernel would deliver these requests even minutes later.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
         List<PendingRequest> unanswered = unanswered();
         inFlight.clear();
         held = null;
