@@ -6,11 +6,13 @@ import io.barnabas.storage.space.FileDescriptors.Use;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.AttributeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,10 @@ import org.slf4j.LoggerFactory;
  * closed for them. Any connection is refused if it would use the reserve of {@link FileDescriptors}.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
+    /** Counts the connections of all listeners. A busy network thread would set up its connections out of order. */
+    static final AttributeKey<Long> NUMBER = AttributeKey.valueOf(AcceptGate.class, "number");
+
+    private static final AtomicLong ACCEPTED = new AtomicLong();
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.DataPlaneAcceptor");
 
     /** Connections that are kept waiting before they are closed. Beyond this number they are closed at once. */
@@ -97,6 +103,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             return;
         }
         metrics.accepted.mark();
+        connection.attr(NUMBER).set(ACCEPTED.incrementAndGet());
         connection.closeFuture().addListener(future -> {
             FileDescriptors.PROCESS.release();
             quotas.remove(listener, address);

@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,13 +49,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     static final int MAX_IN_FLIGHT = 128;
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
-    private static final AtomicLong ACCEPTED = new AtomicLong();
 
     private final ConnectionServices services;
     private final Channel channel;
     private final ListenerEndpoint listener;
     private final int index;
-    final long number = ACCEPTED.incrementAndGet();
+    final long number;
     private final ConnectionMemory memory;
     private final FrameAccumulator accumulator;
     private final FrameReceiveAllocator receiveAllocator;
@@ -83,6 +81,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.channel = channel;
         this.listener = listener;
         this.index = index;
+        this.number = channel.attr(AcceptGate.NUMBER).get();
         this.memory = new ConnectionMemory(services.memory().uncounted(), this::scheduleMemoryGranted);
         this.accumulator =
                 new FrameAccumulator(services.maxRequestBytes(), channel.alloc(), memory, this::checkLargeFrame);
