@@ -157,6 +157,20 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return decision.result();
     }
 
+    /**
+     * Call before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has abandoned, after
+     * its later commits. Some clients use several connections at once, so a commit that lowers no offset always passes.
+     *
+     * @param connection higher for a connection that was accepted later
+     * @return false if the commit must be dropped
+     */
+    public boolean admitCommit(OffsetCommitRequestData request, long connection) {
+        return protocol.admitCommit(
+                request,
+                connection,
+                () -> OffsetCommits.rewinds(request, stored.offsets().of(request.groupId())));
+    }
+
     /** OffsetCommit, versions 1 to 9. */
     public CoordinatorResult commitOffsets(
             GroupRequest from, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {

@@ -18,6 +18,7 @@ import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.offsets.OffsetAndMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -69,6 +70,19 @@ final class OffsetCommits {
                     answer -> answer.setErrorCode(AppendErrors.ofOffsets(error).code()));
             reply.accept(response);
         });
+    }
+
+    /** Whether the request would lower one of these offsets. */
+    static boolean rewinds(OffsetCommitRequestData request, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            for (OffsetCommitRequestPartition partition : topic.partitions()) {
+                OffsetAndMetadata known = offsets.get(new TopicPartition(topic.name(), partition.partitionIndex()));
+                if (known != null && partition.committedOffset() < known.offset()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private Errors checkMetadata(OffsetCommitRequestPartition partition) {

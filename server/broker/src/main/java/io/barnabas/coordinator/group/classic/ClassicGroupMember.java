@@ -18,6 +18,7 @@ final class ClassicGroupMember {
     private MemberProtocols protocols;
     private byte[] assignment = NO_ASSIGNMENT;
     private boolean isNew;
+    private long commitConnection;
     private @Nullable JoinRequest awaitedJoin;
     private @Nullable Consumer<SyncGroupResponseData> awaitedSync;
 
@@ -117,6 +118,15 @@ final class ClassicGroupMember {
 
     void setNew(boolean nowNew) {
         isNew = nowNew;
+    }
+
+    /** The number of the connection on which it has last committed offsets, 0 before its first commit in this term. */
+    long commitConnection() {
+        return commitConnection;
+    }
+
+    void setCommitConnection(long number) {
+        commitConnection = number;
     }
 
     @Nullable

@@ -19,6 +19,7 @@ import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.common.GroupTimers;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -142,6 +143,25 @@ public final class ClassicProtocol {
         }
         sessions.restart(group, group.member(request.memberId()));
         return Errors.NONE;
+    }
+
+    /**
+     * Records the connection of a member's commit, unless the commit is late.
+     *
+     * @param rewinds whether the commit lowers an offset
+     * @return false if it is late: it rewinds, and the member's last commit came on a newer connection
+     */
+    public boolean admitCommit(OffsetCommitRequestData request, long connection, BooleanSupplier rewinds) {
+        ClassicGroup group = groups.find(request.groupId());
+        if (group == null || !group.has(request.memberId())) {
+            return true;
+        }
+        ClassicGroupMember member = group.member(request.memberId());
+        if (connection < member.commitConnection() && rewinds.getAsBoolean()) {
+            return false;
+        }
+        member.setCommitConnection(connection);
+        return true;
     }
 
     /** Returns NONE if the sender may commit offsets for the group in a transaction. */

@@ -14,6 +14,7 @@ import io.barnabas.common.message.OffsetCommitResponseData.OffsetCommitResponseT
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
@@ -75,7 +76,11 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
         }
         coordinator.run(
                 request.groupId(),
-                shard -> shard.commitOffsets(from, request, reply),
+                shard -> shard.admitCommit(request, context.connectionNumber())
+                        ? shard.commitOffsets(from, request, reply)
+                        // After an error, a client that still uses the connection could retry on it for ever.
+                        : CoordinatorResult.answer(() ->
+                                context.closeConnection("its member has committed higher offsets on a newer one")),
                 error -> reply.accept(failed(request, error)));
     }
 
