@@ -59,6 +59,11 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
             }
 
             @Override
+            public void onRegistrationEnded(long brokerEpoch) {
+                told.add("ended " + brokerEpoch);
+            }
+
+            @Override
             public void onReregistered(long brokerEpoch) {
                 told.add("back");
             }
@@ -70,6 +75,7 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
         // Then
         Await.until("back: " + told, () -> told.contains("back"));
         assertEquals("lost, controller=false, epoch=-1", told.get(0));
+        assertEquals(List.of("ended " + epoch, "back"), told.subList(told.size() - 2, told.size()));
         Await.until("elected again", controller::isActive);
         Await.until("a later life", () -> cluster.brokerEpoch() > epoch);
         assertEquals("2", text(store, "/controller_epoch"));

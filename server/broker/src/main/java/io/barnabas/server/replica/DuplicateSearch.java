@@ -39,8 +39,10 @@ final class DuplicateSearch {
             nextOffset = start;
             while (isOpen() && nextOffset < end) {
                 long before = nextOffset;
-                scan(log.read(nextOffset, SLICE_BYTES, FetchIsolation.LOG_END, true)
-                        .records(), end);
+                scan(
+                        log.read(nextOffset, SLICE_BYTES, FetchIsolation.LOG_END, true)
+                                .records(),
+                        end);
                 if (nextOffset == before) {
                     break;
                 }

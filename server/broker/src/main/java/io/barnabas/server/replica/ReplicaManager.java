@@ -423,7 +423,8 @@ public final class ReplicaManager {
             return Errors.STALE_CONTROLLER_EPOCH;
         }
         long current = brokerEpoch.getAsLong();
-        if (requestBrokerEpoch != NO_BROKER_EPOCH && (requestBrokerEpoch < current || requestBrokerEpoch <= endedEpoch)) {
+        if (requestBrokerEpoch != NO_BROKER_EPOCH
+                && (requestBrokerEpoch < current || requestBrokerEpoch <= endedEpoch)) {
             LOG.warn(
                     "Refused a request for an old registration of this broker. Its broker epoch is {}, the "
                             + "current one is {}",

@@ -62,6 +62,7 @@ public class FakeContext implements RequestContext {
     public String closeReason;
     public boolean withoutResponse;
     public boolean released;
+    public long connectionNumber;
 
     private final CountDownLatch answered = new CountDownLatch(1);
 
@@ -191,7 +192,7 @@ public class FakeContext implements RequestContext {
 
     @Override
     public long connectionNumber() {
-        return 0;
+        return connectionNumber;
     }
 
     @Override
@@ -229,6 +230,7 @@ public class FakeContext implements RequestContext {
     @Override
     public void closeConnection(String reason) {
         closeReason = reason;
+        answered.countDown();
     }
 
     @Override

@@ -5,8 +5,10 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
+import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.BrokerExecutors;
 import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPorts;
@@ -18,6 +20,7 @@ import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
+import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.network.ListenerEndpoint;
@@ -75,6 +78,9 @@ public final class TestBroker implements AutoCloseable {
         done.accept(outcomes);
     };
 
+    /** If set, transaction markers reach this broker through these links. */
+    volatile BrokerLinks linksInUse;
+
     volatile Controller controller = FakeController.ACTIVE;
 
     /** Knows no schema, and answers nothing. */
@@ -124,7 +130,7 @@ public final class TestBroker implements AutoCloseable {
         all.put("delegation.token.secret.key", "key");
         all.put("delegation.token.max.lifetime.ms", "86400000");
         features = new BrokerFeatures(
-                FakeCluster.BROKER_ID, KafkaConfig.of(all), metadataCache, replicaManager, broker -> null, ports());
+                FakeCluster.BROKER_ID, KafkaConfig.of(all), metadataCache, replicaManager, this::endPoint, ports());
         groupCoordinator = features.groupCoordinator();
         logManager.setLogDirFailureListener(
                 dir -> replicaManager.onLogDirFailure(dir.path().toString()));
@@ -174,13 +180,15 @@ public final class TestBroker implements AutoCloseable {
                 scheduler);
     }
 
+    private EndPoint endPoint(int broker) {
+        return linksInUse == null ? null : new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", port());
+    }
+
     /** Has only the ports that features use. */
     private BrokerPorts ports() {
         return new BrokerPorts(
                 coordination(),
-                (broker, endPoint, clientId) -> {
-                    throw new UnsupportedOperationException("no brokers to send markers to");
-                },
+                (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
                 null,
                 new BrokerExecutors(
                         scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler),

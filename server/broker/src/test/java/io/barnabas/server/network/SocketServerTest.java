@@ -26,6 +26,8 @@ import io.barnabas.server.security.listener.ListenerSecurity;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +51,40 @@ class SocketServerTest {
                 assertEquals(TestSocketServer.CLUSTER_ID, response.clusterId(), transport.name());
                 assertEquals(0, response.throttleTimeMs());
             }
+        }
+    }
+
+    @Test
+    void shouldNumberConnectionsInTheirOrderAlthoughANetworkThreadIsBusy() {
+        // Given: the two network threads take connections in turn, and the first one is busy
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<Void>().orTimeout(30, TimeUnit.SECONDS);
+        List<Long> numbers = new CopyOnWriteArrayList<>();
+        var builder = new TestSocketServer.Builder().with(ApiKeys.METADATA, false, (context, request) -> {
+            if (busy.complete(null)) {
+                released.join();
+            } else {
+                numbers.add(context.connectionNumber());
+            }
+            context.respond(TestSocketServer.metadata());
+        });
+        try (TestSocketServer broker = builder.start();
+                TestClient blocker = broker.connect();
+                TestClient second = broker.connect()) {
+            CompletableFuture<?> blocked = CompletableFuture.runAsync(() -> blocker.askForMetadata(1));
+            busy.join();
+
+            // When
+            try (TestClient older = broker.connect();
+                    TestClient newer = broker.connect()) {
+                newer.askForMetadata(2);
+                released.complete(null);
+                older.askForMetadata(3);
+            }
+            blocked.join();
+
+            // Then
+            assertTrue(numbers.get(0) > numbers.get(1), numbers.toString());
         }
     }
 

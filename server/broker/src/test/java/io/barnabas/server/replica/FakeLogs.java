@@ -23,6 +23,9 @@ final class FakeLogs implements PartitionLogs {
     final Set<String> prepared = new HashSet<>();
     int checkpoints;
 
+    /** If set, the log of every partition. */
+    PartitionLog given;
+
     @Override
     public void prepare(Set<String> topics) {
         prepared.addAll(topics);
@@ -33,7 +36,7 @@ final class FakeLogs implements PartitionLogs {
         if (broken.contains(topicPartition)) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "the disk of " + topicPartition + " is broken");
         }
-        return logs.computeIfAbsent(topicPartition, tp -> new InMemoryLog());
+        return given != null ? given : logs.computeIfAbsent(topicPartition, tp -> new InMemoryLog());
     }
 
     @Override

@@ -193,13 +193,14 @@ class ReplicaManagerTest {
     void shouldAcknowledgeNothingOnceItsRegistrationIsRemovedUntilItHasRolesUnderALaterOne() {
         // Given
         broker.lead(List.of(0), 0);
-        broker.manager.fence(50);
+        broker.manager.fence(50, Runnable::run);
 
         // When / Then
         assertEquals(
                 List.of(Errors.NOT_LEADER_OR_FOLLOWER), broker.produce(1, 0).errors());
         broker.brokerEpoch = -1;
-        change(ReplicaFixture.leaderAndIsr(1, 0, 1, List.of(0), 0).setBrokerEpoch(50));
+        broker.manager.becomeLeaderOrFollower(
+                ReplicaFixture.leaderAndIsr(1, 0, 1, List.of(0), 0).setBrokerEpoch(50), (short) 7);
         assertEquals(
                 List.of(Errors.NOT_LEADER_OR_FOLLOWER), broker.produce(1, 0).errors(), "a word of before");
         broker.brokerEpoch = 60;

@@ -226,7 +226,8 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         int index = partition.partition().topicPartition().partition();
         Hosted<S> known = hosted.get(index);
         if (known != null && known.owned() == partition) {
-            // After a fence, the next term can have the same epoch. It gets a new state machine, which ignores old loads.
+            // After a fence, the next term can have the same epoch. It gets a new state machine, which ignores old
+            // loads.
             hosted.remove(index, known);
             known.machine().resign(Errors.NOT_COORDINATOR);
         }

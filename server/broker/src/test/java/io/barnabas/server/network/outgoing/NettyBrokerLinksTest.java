@@ -34,9 +34,12 @@ import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.LinkException.Cause;
 import io.barnabas.server.link.ResponseHandler;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -258,6 +261,26 @@ class NettyBrokerLinksTest {
             ask(link, outcomes, PATIENCE_MS);
             assertNull(outcomes.next().failure());
             assertEquals(2, peer.connections());
+        }
+    }
+
+    @Test
+    void shouldResetAConnectionThatItAbandonsWithARequest() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            // Given
+            BrokerLink link = to(server.getLocalPort());
+            ask(link, new Outcomes(), PATIENCE_MS);
+            try (Socket socket = server.accept()) {
+                socket.setSoTimeout(PATIENCE_MS);
+                DataInputStream in = new DataInputStream(socket.getInputStream());
+                in.readFully(new byte[in.readInt()]);
+
+                // When
+                link.close();
+
+                // Then
+                assertThrows(SocketException.class, in::read);
+            }
         }
     }
 
