@@ -277,11 +277,17 @@ final class Membership {
         }
         OffsetFetchRequestData request = new OffsetFetchRequestData().setRequireStable(true);
         request.groups().add(wanted);
+        long brokerEpoch = witness.brokerEpoch(coordinator);
         client.<OffsetFetchResponseData>send(
-                coordinator, request, 8, response -> onOffsets(ofAttempt, confirmed, response), lost(ofAttempt));
+                coordinator,
+                request,
+                8,
+                response -> onOffsets(ofAttempt, brokerEpoch, confirmed, response),
+                lost(ofAttempt));
     }
 
-    private void onOffsets(int ofAttempt, Map<TopicPartition, Long> confirmed, OffsetFetchResponseData response) {
+    private void onOffsets(
+            int ofAttempt, long brokerEpoch, Map<TopicPartition, Long> confirmed, OffsetFetchResponseData response) {
         var answered = response.groups().get(0);
         if (ofAttempt != attempt || !isFine(ofAttempt, answered.errorCode(), memberId)) {
             return;
@@ -293,7 +299,8 @@ final class Membership {
                     return;
                 }
                 TopicPartition tp = new TopicPartition(topic.name(), partition.partitionIndex());
-                witness.onOffsetFetched(group, coordinator, tp, partition.committedOffset(), confirmed.get(tp));
+                witness.onOffsetFetched(
+                        group, coordinator, brokerEpoch, tp, partition.committedOffset(), confirmed.get(tp));
                 positions.put(tp, Math.max(0, partition.committedOffset()));
             }
         }

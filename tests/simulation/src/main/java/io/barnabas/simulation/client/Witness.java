@@ -25,13 +25,18 @@ public interface Witness {
     /** Before a client requests a committed offset: the response must contain at least what was confirmed until now. */
     long confirmed(String group, TopicPartition partition);
 
+    /** The epoch of the broker's registration in ZooKeeper, -1 without one. */
+    long brokerEpoch(int brokerId);
+
     /**
      * A group's offset was read; -1 for none. It must be at least {@code atLeast}, the value of {@link #confirmed} when
      * it was requested.
      *
      * @param coordinator the broker that answered
+     * @param brokerEpoch its {@link #brokerEpoch} when the offset was requested
      */
-    void onOffsetFetched(String group, int coordinator, TopicPartition partition, long offset, long atLeast);
+    void onOffsetFetched(
+            String group, int coordinator, long brokerEpoch, TopicPartition partition, long offset, long atLeast);
 
     /** A member was given partitions in a generation. */
     void onAssigned(String group, int generation, String member, Collection<TopicPartition> partitions);

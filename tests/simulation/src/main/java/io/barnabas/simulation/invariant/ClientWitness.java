@@ -4,6 +4,9 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.simulation.client.Witness;
 import io.barnabas.simulation.disk.StoredBatch;
@@ -150,8 +153,15 @@ public final class ClientWitness implements Witness {
     }
 
     @Override
-    public void onOffsetFetched(String group, int coordinator, TopicPartition partition, long offset, long atLeast) {
-        if (offset < atLeast && isCoordinator(group, coordinator) && !areGroupsForgiven()) {
+    public long brokerEpoch(int brokerId) {
+        Node registration = histories.store().peek(BrokerIdZNode.path(brokerId));
+        return registration == null ? -1 : registration.stat().czxid();
+    }
+
+    @Override
+    public void onOffsetFetched(
+            String group, int coordinator, long brokerEpoch, TopicPartition partition, long offset, long atLeast) {
+        if (offset < atLeast && mustKnowOffsets(group, coordinator, brokerEpoch) && !areGroupsForgiven()) {
             queue.fail(new InvariantViolation(
                     "CommittedOffsetsSurvive",
                     "group " + group + " had committed offset " + atLeast + " of " + partition + ", and is told "
@@ -160,18 +170,27 @@ public final class ClientWitness implements Witness {
     }
 
     /**
-     * Whether the broker leads the group's partition. One that was replaced and does not know it yet answers with what it
-     * knows, as Apache's brokers do. Members read some records again then.
+     * Whether the broker leads the group's partition, or has registered again since the partition's state was written.
+     * Only one that was replaced and cannot know it yet may answer with old offsets. Members read some records again then.
      */
-    private boolean isCoordinator(String group, int broker) {
+    private boolean mustKnowOffsets(String group, int broker, long brokerEpoch) {
         List<PartitionHistory> offsets = histories.all().stream()
                 .filter(history -> history.partition.topic().equals(InternalTopics.GROUP_METADATA))
                 .toList();
         int partition = GroupPartitioner.partitionFor(group, offsets.size());
         return offsets.stream()
                 .filter(history -> history.partition.partition() == partition)
-                .anyMatch(history ->
-                        history.state != null && history.state.leaderAndIsr().leader() == broker);
+                .filter(history -> history.state != null)
+                .anyMatch(
+                        history -> history.state.leaderAndIsr().leader() == broker || brokerEpoch > stateZxid(history));
+    }
+
+    private long stateZxid(PartitionHistory history) {
+        return histories
+                .store()
+                .peek(TopicPartitionZNode.statePath(history.partition))
+                .stat()
+                .mzxid();
     }
 
     private boolean areGroupsForgiven() {
