@@ -151,7 +151,7 @@ public final class KafkaServer {
         TopicOverrides overrides = new TopicOverrides(
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
-        logManager = new LogManager(LogSettings.of(config), defaults, threads.logScheduler(), time);
+        logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
         overrides.start(
                 (topic, configs) -> threads.scheduler().execute(() -> logManager.updateTopicConfig(topic, configs)));
         TieredTopics.throwIfStoredIn(config.logDirs(), overrides);

@@ -9,12 +9,14 @@ import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.storage.log.LogDirLimits;
 import io.barnabas.storage.log.LogManagerSettings;
 import io.barnabas.storage.log.cleaner.CleanerSettings;
+import java.nio.file.Path;
+import java.util.List;
 
 /** Derives the log manager's settings from the broker's configuration. */
-final class LogSettings {
+public final class LogSettings {
     private LogSettings() {}
 
-    static CleanerSettings cleaner(KafkaConfig config) {
+    public static CleanerSettings cleaner(KafkaConfig config) {
         return new CleanerSettings(
                 config.get(LogCleanerConfigs.LOG_CLEANER_THREADS),
                 config.get(LogCleanerConfigs.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
@@ -24,9 +26,9 @@ final class LogSettings {
                 config.get(LogCleanerConfigs.LOG_CLEANER_BACKOFF_MS));
     }
 
-    static LogManagerSettings of(KafkaConfig config) {
+    public static LogManagerSettings of(KafkaConfig config, List<Path> logDirs) {
         return new LogManagerSettings(
-                config.logDirs(),
+                logDirs,
                 config.get(LogConfigs.NUM_RECOVERY_THREADS_PER_DATA_DIR),
                 config.get(LogConfigs.LOG_INITIAL_TASK_DELAY_MS),
                 config.get(LogRetentionConfigs.LOG_RETENTION_CHECK_INTERVAL_MS),

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs that {@link LogManager} keeps. */
-public final class LogManagerLogs implements PartitionLogs {
+/** The logs that {@link LogManager} keeps. The simulation extends it to watch them. */
+public class LogManagerLogs implements PartitionLogs {
     private static final Logger LOG = LoggerFactory.getLogger(LogManagerLogs.class);
 
     private final LogManager logManager;

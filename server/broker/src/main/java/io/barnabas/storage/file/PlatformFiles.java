@@ -2,10 +2,13 @@ package io.barnabas.storage.file;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Renames and deletes files of a log, and makes their names durable.
+ * Renames, resizes and deletes files of a log, and makes their names durable.
  *
  * <p>On Windows a process that has opened a file can block its rename and its deletion. Virus scanners and backups do so for
  * a moment. There an operation is repeated for up to a second before it fails.
@@ -57,6 +60,26 @@ public final class PlatformFiles {
 
     public static void deleteIfExists(Path file) throws IOException {
         change(() -> Files.deleteIfExists(file), WINDOWS);
+    }
+
+    /** Gives a file these sizes in bytes, one after the other. A missing file is created, and added bytes are zeros. */
+    public static void resize(Path file, long... sizes) throws IOException {
+        if (file.getFileSystem() == FileSystems.getDefault()) {
+            // A channel can extend a file only with a write, which takes a block of the disk for each empty index.
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                for (long size : sizes) {
+                    out.setLength(size);
+                }
+            }
+            return;
+        }
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (long size : sizes) {
+                if (out.truncate(size).size() < size) {
+                    out.write(ByteBuffer.allocate(1), size - 1);
+                }
+            }
+        }
     }
 
     /** Makes the names in a directory survive a crash of the machine. Windows has no operation for this. */

@@ -20,9 +20,11 @@ final class LogClosing {
     private final LogDirs dirs;
     private final LogLoading loading;
     private final int threadsPerDirectory;
+    private final LogEnvironment.Pools pools;
 
     /** @param loading which has been stopped */
-    LogClosing(LogDirs dirs, LogLoading loading, int threadsPerDirectory) {
+    LogClosing(LogDirs dirs, LogLoading loading, int threadsPerDirectory, LogEnvironment.Pools pools) {
+        this.pools = pools;
         this.dirs = dirs;
         this.loading = loading;
         this.threadsPerDirectory = threadsPerDirectory;
@@ -37,7 +39,7 @@ final class LogClosing {
             }
         }
         try {
-            new Workers("log-dir-closing").run(closings.size(), closings);
+            new Workers(pools, "log-dir-closing").run(closings.size(), closings);
         } catch (IOException e) {
             LOG.error("Error while closing the logs. The next start may recover those in {}", dirs.all(), e);
         }
@@ -57,7 +59,7 @@ final class LogClosing {
                 return null;
             });
         }
-        new Workers("log-closing-" + dir).run(Math.max(threadsPerDirectory, MIN_THREADS), jobs);
+        new Workers(pools, "log-closing-" + dir).run(Math.max(threadsPerDirectory, MIN_THREADS), jobs);
         LogCheckpoints checkpoints = dirs.checkpoints(dir);
         checkpoints.writeRecoveryPoints(() -> open);
         checkpoints.writeLogStartOffsets(() -> open);

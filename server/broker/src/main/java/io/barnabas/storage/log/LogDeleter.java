@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +21,10 @@ final class LogDeleter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
     private final ScheduledExecutorService scheduler;
+    private final Supplier<Uuid> ids;
 
-    LogDeleter(ScheduledExecutorService scheduler) {
+    LogDeleter(ScheduledExecutorService scheduler, Supplier<Uuid> ids) {
+        this.ids = ids;
         this.scheduler = scheduler;
     }
 
@@ -70,8 +73,8 @@ final class LogDeleter {
                 TimeUnit.MILLISECONDS);
     }
 
-    private static String unique() {
-        Uuid id = Uuid.randomUuid();
+    private String unique() {
+        Uuid id = ids.get();
         return String.format("%016x%016x", id.mostSignificantBits(), id.leastSignificantBits());
     }
 

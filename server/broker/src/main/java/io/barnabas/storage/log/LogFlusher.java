@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +23,13 @@ final class LogFlusher {
     private record Unflushed(UnifiedLog log, long bytes) {}
 
     private final long maxUnflushedBytes;
-    private Thread running;
+    private final ExecutorService thread;
+    private volatile boolean busy;
     private volatile boolean stopped;
 
     /** @param maxUnflushedBytes of one log directory */
-    LogFlusher(long maxUnflushedBytes) {
+    LogFlusher(long maxUnflushedBytes, LogEnvironment.Pools pools) {
+        this.thread = pools.create("log-flusher", 1);
         this.maxUnflushedBytes = maxUnflushedBytes;
     }
 
@@ -37,20 +40,20 @@ final class LogFlusher {
      * @param then run when it is done
      */
     synchronized void start(List<Collection<UnifiedLog>> directories, Runnable then) {
-        boolean busy = running != null && running.isAlive();
         if (stopped || busy || directories.stream().allMatch(logs -> unflushed(logs) <= maxUnflushedBytes)) {
             return;
         }
-        running = new Thread(
-                () -> {
-                    directories.forEach(this::flush);
-                    if (!stopped) {
-                        then.run();
-                    }
-                },
-                "log-flusher");
-        running.setDaemon(true);
-        running.start();
+        busy = true;
+        thread.execute(() -> {
+            try {
+                directories.forEach(this::flush);
+                if (!stopped) {
+                    then.run();
+                }
+            } finally {
+                busy = false;
+            }
+        });
     }
 
     /** Flushes logs of one directory on this thread if they have too many unflushed bytes. */
@@ -77,18 +80,10 @@ final class LogFlusher {
 
     /** Starts nothing more, and returns when the running work is done. */
     void stop() {
-        Thread last;
         synchronized (this) {
             stopped = true;
-            last = running;
         }
-        try {
-            if (last != null) {
-                last.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        LogEnvironment.finish(thread);
     }
 
     private static long unflushed(Collection<UnifiedLog> logs) {

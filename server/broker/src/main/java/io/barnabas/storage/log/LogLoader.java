@@ -7,6 +7,7 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -213,10 +215,10 @@ final class LogLoader {
 
     /** The names of the files in {@code directory}. */
     static List<String> list(Path directory) throws IOException {
-        String[] names = directory.toFile().list();
-        if (names == null) {
-            throw new IOException("Could not list the files in " + directory);
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        return List.of(names);
     }
 }

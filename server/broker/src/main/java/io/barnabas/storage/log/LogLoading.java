@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ final class LogLoading {
     private final Map<TopicPartition, LoadJob> jobs = new ConcurrentHashMap<>();
     private final Set<LogDir> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger loaded = new AtomicInteger();
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<ExecutorService> threads = new ArrayList<>();
     private final CountDownLatch done;
     private final AtomicInteger running;
     private volatile boolean stopped;
@@ -125,21 +126,22 @@ final class LogLoading {
         }
     }
 
-    void start() {
+    void start(LogEnvironment.Pools pools) {
         startMs = time.milliseconds();
+        List<Runnable> starts = new ArrayList<>();
         for (LogDirLoader directory : directories) {
             int wanted = Math.min(threadsPerDirectory, directory.partitions().size());
             for (int i = 0; i < wanted; i++) {
-                Thread thread = new Thread(() -> work(directory), "log-recovery-" + directory.dir() + "-" + i);
-                thread.setDaemon(true);
+                ExecutorService thread = pools.create("log-recovery-" + directory.dir() + "-" + i, 1);
                 threads.add(thread);
+                starts.add(() -> thread.execute(() -> work(directory)));
             }
         }
         running.set(threads.size());
         if (threads.isEmpty()) {
             onDone();
         }
-        threads.forEach(Thread::start);
+        starts.forEach(Runnable::run);
     }
 
     /** Whether the partition's log is there but not loaded yet. */
@@ -195,17 +197,7 @@ final class LogLoading {
         stopped = true;
         waiting.values().forEach(Waiting::clear);
         jobs.values().forEach(LoadJob::cancel);
-        boolean interrupted = false;
-        for (Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(LogEnvironment::finish);
     }
 
     private void work(LogDirLoader directory) {

@@ -44,6 +44,7 @@ public final class LogManager implements AutoCloseable {
     private volatile int producerIdExpirationMs;
     private final ScheduledExecutorService scheduler;
     private final Time time;
+    private final LogEnvironment environment;
     private final LogDirs dirs;
     private final Map<TopicPartition, UnifiedLog> logs = new ConcurrentHashMap<>();
 
@@ -76,17 +77,28 @@ public final class LogManager implements AutoCloseable {
      */
     public LogManager(
             LogManagerSettings settings, LogConfig defaultConfig, ScheduledExecutorService scheduler, Time time) {
+        this(settings, defaultConfig, scheduler, time, LogEnvironment.SYSTEM);
+    }
+
+    /** A manager in another environment than that of a real broker. */
+    public LogManager(
+            LogManagerSettings settings,
+            LogConfig defaultConfig,
+            ScheduledExecutorService scheduler,
+            Time time,
+            LogEnvironment environment) {
+        this.environment = environment;
         this.settings = settings;
         this.producerIdExpirationMs = settings.producerIdExpirationMs();
         this.configs = new LogConfigs(defaultConfig, logs.values());
         this.scheduler = scheduler;
         this.time = time;
-        this.deleter = new LogDeleter(scheduler);
+        this.deleter = new LogDeleter(scheduler, environment.ids());
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
         this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         dirs.all().forEach(dir -> dir.space().setListeners(() -> onFull(dir), this::onRoom));
-        this.flusher = new LogFlusher(settings.limits().unflushedBytes());
+        this.flusher = new LogFlusher(settings.limits().unflushedBytes(), environment.pools());
     }
 
     /** Sets the listener for log directories that go offline. Their logs are no longer available. */
@@ -151,7 +163,7 @@ public final class LogManager implements AutoCloseable {
      * @throws IOException the directories cannot be read
      */
     public void startLoading(Function<String, Map<String, String>> overrides) throws IOException {
-        FileDescriptors.PROCESS.checkLimit();
+        environment.descriptors().checkLimit();
         lockLogDirs();
         configs.useOverrides(overrides);
         LOG.info(
@@ -163,7 +175,7 @@ public final class LogManager implements AutoCloseable {
         for (LogDirLoader each : found) {
             each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(path, configs.of(path)));
         }
-        loading.start();
+        loading.start(environment.pools());
         tasks.start(this);
     }
 
@@ -319,8 +331,8 @@ public final class LogManager implements AutoCloseable {
 
     /** Asks the volumes how much room is left, and counts the file descriptors. */
     public void lookForRoom() {
-        FileDescriptors.PROCESS.count();
-        if (logsWaitForDescriptors && FileDescriptors.PROCESS.hasRoomForLogs()) {
+        environment.descriptors().count();
+        if (logsWaitForDescriptors && environment.descriptors().hasRoomForLogs()) {
             logsWaitForDescriptors = false;
             roomListener.run();
         }
@@ -328,7 +340,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private UnifiedLog create(TopicPartition tp) {
-        if (!FileDescriptors.PROCESS.tryTake(FileDescriptors.Use.LOG)) {
+        if (!environment.descriptors().tryTake(FileDescriptors.Use.LOG)) {
             logsWaitForDescriptors = true;
             throw LogDir.withoutDescriptors("A log for " + tp + " cannot be created", null);
         }
@@ -551,7 +563,8 @@ public final class LogManager implements AutoCloseable {
         dirs.all().forEach(dir -> dir.threads().stop());
         if (loading != null) {
             loading.stop();
-            new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir()).close(this::logsIn, brokerEpoch);
+            new LogClosing(dirs, loading, settings.recoveryThreadsPerDataDir(), environment.pools())
+                    .close(this::logsIn, brokerEpoch);
             logs.clear();
         }
         dirs.unlock();

@@ -5,25 +5,20 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A thread pool for one batch of jobs.
  *
  * @param name what the threads are called
  */
-record Workers(String name) {
+record Workers(LogEnvironment.Pools pools, String name) {
     /** Runs all jobs, {@code threads} at a time; throws what the first one to fail threw. */
     void run(int threads, List<Callable<Void>> jobs) throws IOException {
         if (jobs.isEmpty()) {
             return;
         }
-        AtomicInteger number = new AtomicInteger();
-        ExecutorService pool = Executors.newFixedThreadPool(
-                Math.max(1, Math.min(threads, jobs.size())),
-                task -> new Thread(task, name + "-" + number.getAndIncrement()));
+        ExecutorService pool = pools.create(name, Math.max(1, Math.min(threads, jobs.size())));
         try {
             for (Future<Void> job : pool.invokeAll(jobs)) {
                 job.get();

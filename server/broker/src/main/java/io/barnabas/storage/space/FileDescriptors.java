@@ -64,6 +64,11 @@ public final class FileDescriptors {
         this.source = source;
     }
 
+    /** For logs whose files need no descriptors. */
+    public static FileDescriptors unlimited() {
+        return new FileDescriptors(() -> new Usage(0, Long.MAX_VALUE));
+    }
+
     /** Whether one more descriptor may be used. If so, it counts as open. If not, the refusal is counted and logged. */
     public boolean tryTake(Use use) {
         if (limit - open.incrementAndGet() >= reserve() * use.reserves) {

@@ -30,7 +30,7 @@ public final class AtomicFile {
      */
     public String read() throws IOException {
         // Most partitions that are opened are new, and an exception costs more than this check.
-        if (!file.toFile().exists()) {
+        if (!Files.exists(file)) {
             return null;
         }
         try {

@@ -3,7 +3,6 @@ package io.barnabas.storage.log.index;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -70,10 +69,7 @@ abstract class IndexFile {
 
     /** Creates the file, empty but preallocated, for a new segment. */
     public final synchronized void create() throws IOException {
-        try (RandomAccessFile out = openForWriting()) {
-            out.setLength(0);
-            out.setLength(maxIndexSize);
-        }
+        PlatformFiles.resize(file, 0, maxIndexSize);
         oversized = true;
         reset(0);
     }
@@ -94,7 +90,7 @@ abstract class IndexFile {
 
     /** True if the file does not exist, for example because it was deleted by hand. */
     public final boolean isMissing() {
-        return !file.toFile().exists();
+        return !Files.exists(file);
     }
 
     /** All entries of the file, for sequential reading. */
@@ -169,9 +165,7 @@ abstract class IndexFile {
         if (entries < 0 || !writeTail() && !oversized) {
             return;
         }
-        try (RandomAccessFile out = openForWriting()) {
-            out.setLength((long) entries * entrySize);
-        }
+        PlatformFiles.resize(file, (long) entries * entrySize);
         oversized = false;
     }
 
@@ -194,9 +188,7 @@ abstract class IndexFile {
             reset(count);
             // Otherwise old entries after the end would look valid when the file is opened again.
             if (Files.exists(file)) {
-                try (RandomAccessFile out = openForWriting()) {
-                    out.setLength((long) count * entrySize);
-                }
+                PlatformFiles.resize(file, (long) count * entrySize);
                 oversized = false;
             }
         } else {
@@ -388,13 +380,14 @@ abstract class IndexFile {
         ByteBuffer bytes = run.bytes().duplicate();
         bytes.limit((count - run.firstEntry()) * entrySize).position((written - run.firstEntry()) * entrySize);
         long position = (long) written * entrySize;
-        try (RandomAccessFile out = openForWriting()) {
-            if (!oversized) {
-                out.setLength(maxIndexSize);
-                oversized = true;
+        if (!oversized) {
+            PlatformFiles.resize(file, maxIndexSize);
+            oversized = true;
+        }
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            while (bytes.hasRemaining()) {
+                position += out.write(bytes, position);
             }
-            out.seek(position);
-            out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
         written = count;
         return true;
@@ -409,9 +402,5 @@ abstract class IndexFile {
                 return FileChannel.open(file, StandardOpenOption.READ);
             }
         }
-    }
-
-    private RandomAccessFile openForWriting() throws IOException {
-        return new RandomAccessFile(file.toFile(), "rw");
     }
 }

@@ -1,0 +1,41 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.Uuid;
+import io.barnabas.storage.space.FileDescriptors;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The parts of its process that a {@link LogManager} uses, so that the simulation can replace them. The file system
+ * comes with the paths of the log directories.
+ *
+ * @param pools threads that load, flush and close logs
+ * @param descriptors decides whether a log may be created
+ * @param ids make the names of deleted directories unique
+ */
+public record LogEnvironment(Pools pools, FileDescriptors descriptors, Supplier<Uuid> ids) {
+    /** Of a real broker. */
+    public static final LogEnvironment SYSTEM = new LogEnvironment(
+            (name, threads) -> DaemonThreads.pool(name, threads, Integer.MAX_VALUE, 1),
+            FileDescriptors.PROCESS,
+            Uuid::randomUuid);
+
+    /** Creates thread pools. */
+    @FunctionalInterface
+    public interface Pools {
+        /** A pool of at most this many threads, which exist only while they have work. The caller shuts it down. */
+        ExecutorService create(String name, int threads);
+    }
+
+    /** Refuses new tasks, and waits for the accepted ones unless this thread is interrupted. */
+    static void finish(ExecutorService pool) {
+        pool.shutdown();
+        try {
+            pool.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
