@@ -2,17 +2,16 @@ package io.barnabas.simulation;
 
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
-import io.barnabas.simulation.disk.SimLog;
-import io.barnabas.simulation.invariant.CompactedKeepsTheNewest;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
-import io.barnabas.storage.compaction.CleaningRun;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
-/** Simulates the brokers' log cleaners. It compacts random logs at random times. */
+/** Runs the brokers' log cleaners at random times, and has each compacted log checked. */
 final class Cleaners {
-    private static final int MAX_NEWEST = 12;
-
     private final SimulatedCluster cluster;
     private final EventQueue queue;
     private final Random random;
@@ -40,14 +39,22 @@ final class Cleaners {
     }
 
     private void clean(SimBroker broker) {
-        for (SimLog log : broker.logs().open()) {
-            if (CompactedKeepsTheNewest.isCompacted(log.files().topicPartition()) && random.nextBoolean()) {
-                CleaningRun run = new CleaningRun(
-                        Long.MAX_VALUE, queue.nowMs(), CompactedKeepsTheNewest.DELETE_RETENTION_MS, false);
-                if (hooks.compact(broker.id(), log, run, 1 + random.nextInt(MAX_NEWEST))) {
-                    cluster.checker().onCompacted(broker, log);
-                }
+        Map<WatchedLog, LogSegment> firstSegments = new LinkedHashMap<>();
+        for (WatchedLog log : broker.logs().open()) {
+            if (log.real().config().compact()) {
+                hooks.beforeCleaning(log);
+                firstSegments.put(log, log.real().logSegments().get(0));
             }
         }
+        for (int logs = 1 + random.nextInt(3); logs > 0 && broker.isAlive(); logs--) {
+            broker.cleanOnce();
+        }
+        // Every cleaning replaces the first segment.
+        firstSegments.forEach((log, first) -> {
+            if (log.real().logSegments().get(0) != first) {
+                hooks.afterCleaning(log);
+                cluster.checker().onCompacted(broker, log);
+            }
+        });
     }
 }

@@ -135,14 +135,19 @@ final class Faults {
         queue.afterMs(soon(), "start", broker::start);
     }
 
-    /** A controlled shutdown, followed by a kill after a short time. */
+    /** A controlled shutdown, followed by a clean stop or a kill after a short time. */
     private void stop(SimBroker broker) {
         if (broker.isServing()) {
             queue.note(broker.process() + " is asked to stop (SIGTERM)");
             admin.shutDown(broker.id(), broker.brokerEpoch());
             SimProcess process = broker.process();
-            queue.afterMs(random.nextInt(600), "kill -9 after SIGTERM", () -> {
+            queue.afterMs(random.nextInt(600), "end after SIGTERM", () -> {
                 if (process.isAlive()) {
+                    if (!process.isPaused() && random.nextBoolean()) {
+                        queue.note(process + " stops cleanly");
+                        broker.stop();
+                        cluster.histories().judgeDamage();
+                    }
                     kill(broker);
                 }
             });
@@ -254,9 +259,9 @@ final class Faults {
 
     private void failDirectory(SimBroker broker) {
         if (broker.isServing()) {
-            String directory = broker.disk().directories().get(random.nextInt(2));
-            queue.note("directory " + directory + " of " + broker.process() + " fails");
-            broker.failDirectory(directory);
+            int directory = random.nextInt(2);
+            queue.note("directory " + directory + " of " + broker.process() + " is going to fail");
+            broker.disk().volumes().get(directory).failAfter(random.nextInt(60));
             SimProcess process = broker.process();
             queue.afterMs(soon(), "a new process on a mended disk", () -> {
                 if (process.isAlive()) {
@@ -285,8 +290,7 @@ final class Faults {
             if (broker.isAlive() && broker.process().isPaused()) {
                 broker.process().resume(queue);
             }
-            boolean mended = broker.disk().directories().stream().noneMatch(broker.disk()::isFailed);
-            if (broker.isAlive() && !mended) {
+            if (broker.isAlive() && broker.disk().isFailing()) {
                 broker.kill();
             }
             broker.start();

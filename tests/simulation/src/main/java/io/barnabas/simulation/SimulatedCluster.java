@@ -5,6 +5,7 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.Witnesses;
 import io.barnabas.simulation.invariant.Checker;
 import io.barnabas.simulation.invariant.ClientWitness;
+import io.barnabas.simulation.invariant.CompactedKeepsTheNewest;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.InvariantViolation;
 import io.barnabas.simulation.invariant.TransactionalWitness;
@@ -67,6 +68,16 @@ public final class SimulatedCluster {
         settings.put("replica.high.watermark.checkpoint.interval.ms", "1000");
         settings.put("group.initial.rebalance.delay.ms", "100");
         settings.put("leader.imbalance.check.interval.seconds", "10");
+        // Scaled down, so that indexes, flushes, checkpoints, compaction and deletions all happen within seconds.
+        settings.put("log.index.interval.bytes", "200");
+        settings.put("log.index.size.max.bytes", "480");
+        settings.put("log.initial.task.delay.ms", "1000");
+        settings.put("log.flush.offset.checkpoint.interval.ms", "2000");
+        settings.put("log.segment.delete.delay.ms", "1000");
+        settings.put("log.retention.ms", "-1");
+        settings.put("log.cleaner.min.cleanable.ratio", "0.1");
+        settings.put("log.cleaner.io.buffer.size", "8192");
+        settings.put("log.cleaner.delete.retention.ms", Long.toString(CompactedKeepsTheNewest.DELETE_RETENTION_MS));
         return settings;
     }
 

@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.simulation.broker.Hooks;
-import io.barnabas.simulation.disk.SimLog;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
@@ -42,7 +42,7 @@ class AppendMutationsTest {
         /** The transactions that have ended since a broker last read a Produce request. */
         private final Set<Ended> justEnded = new HashSet<>();
 
-        private record Ended(int brokerId, SimLog log, long producerId) {}
+        private record Ended(int brokerId, WatchedLog log, long producerId) {}
 
         @Override
         public RequestHandlers handlers(int brokerId, RequestHandlers handlers) {
@@ -51,11 +51,11 @@ class AppendMutationsTest {
         }
 
         @Override
-        public PartitionLog log(int brokerId, SimLog real) {
+        public PartitionLog log(int brokerId, WatchedLog real) {
             return real.files().topicPartition().topic().startsWith("__") ? real : broken(brokerId, real);
         }
 
-        private PartitionLog broken(int brokerId, SimLog real) {
+        private PartitionLog broken(int brokerId, WatchedLog real) {
             return new BrokenLog(real) {
                 @Override
                 public VerificationGuard startVerification(long producerId, short epoch, int sequence) {
@@ -126,7 +126,7 @@ class AppendMutationsTest {
         }
 
         @Override
-        public PartitionLog log(int brokerId, SimLog real) {
+        public PartitionLog log(int brokerId, WatchedLog real) {
             Replica replica = new Replica(brokerId, real.files().topicPartition());
             stuck.remove(replica);
             return new BrokenLog(real) {

@@ -3,14 +3,20 @@ package io.barnabas.simulation;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.simulation.broker.Hooks;
-import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,10 +51,10 @@ final class Mutations {
     }
 
     /** Breaks the logs of a topic, of all topics for an empty name. */
-    static Hooks log(String topic, Function<SimLog, PartitionLog> broken) {
+    static Hooks log(String topic, Function<WatchedLog, PartitionLog> broken) {
         return new Hooks() {
             @Override
-            public PartitionLog log(int brokerId, SimLog log) {
+            public PartitionLog log(int brokerId, WatchedLog log) {
                 boolean meant =
                         topic.isEmpty() || log.files().topicPartition().topic().equals(topic);
                 return meant ? broken.apply(log) : log;
@@ -56,8 +62,29 @@ final class Mutations {
         };
     }
 
+    /** Replaces a batch in its segment file with other bytes. The log does not learn of it. */
+    static void replace(WatchedLog log, StoredBatch batch, byte[] bytes) {
+        try {
+            for (LogSegment segment : log.real().logSegments()) {
+                FileBatchCursor found = segment.translateOffset(batch.baseOffset());
+                if (found != null) {
+                    byte[] old = Files.readAllBytes(segment.logFile());
+                    int end = found.position() + batch.bytes().length;
+                    try (OutputStream out = Files.newOutputStream(segment.logFile())) {
+                        out.write(old, 0, found.position());
+                        out.write(bytes);
+                        out.write(old, end, old.length - end);
+                    }
+                    return;
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns the transaction state in the last record of a coordinator's log, or -1 if there is none. */
-    static int lastTransactionState(SimLog log) {
+    static int lastTransactionState(WatchedLog log) {
         List<StoredBatch> batches = log.files().batches();
         if (batches.isEmpty()) {
             return -1;

@@ -20,12 +20,13 @@ import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.disk.LogFiles;
-import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.LogDefects;
 import io.barnabas.storage.log.PartitionLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -43,7 +44,7 @@ class MutationsTest {
         Mutations.expect(invariant, hooks);
     }
 
-    private static Hooks log(Function<SimLog, PartitionLog> broken) {
+    private static Hooks log(Function<WatchedLog, PartitionLog> broken) {
         return Mutations.log("", broken);
     }
 
@@ -164,15 +165,7 @@ class MutationsTest {
                     StoredBatch batch = files.batches().get(index);
                     byte[] rotten = batch.bytes().clone();
                     rotten[rotten.length - 2] ^= 1;
-                    files.batches()
-                            .set(
-                                    index,
-                                    new StoredBatch(
-                                            batch.baseOffset(),
-                                            batch.lastOffset(),
-                                            batch.leaderEpoch(),
-                                            batch.maxTimestamp(),
-                                            rotten));
+                    Mutations.replace(log, batch, rotten);
                 }
                 log.updateHighWatermark(offset);
             }
@@ -216,7 +209,7 @@ class MutationsTest {
         expect("ProducersInOrder", log(log -> new BrokenLog(log) {
             @Override
             public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
-                log.forgetProducers();
+                LogDefects.forgetProducers(log.real());
                 return log.appendAsLeader(records, leaderEpoch, context);
             }
         }));

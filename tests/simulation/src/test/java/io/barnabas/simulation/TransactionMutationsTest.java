@@ -7,16 +7,18 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
-import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
-import io.barnabas.storage.compaction.CleaningRun;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.LogDefects;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -136,65 +138,60 @@ class TransactionMutationsTest {
         expect("ProducersInOrder", Mutations.log("", log -> new BrokenLog(log) {
             @Override
             public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
-                log.forgetProducers();
+                LogDefects.forgetProducers(log.real());
                 return log.appendAsLeader(records, leaderEpoch, new AppendContext(context.origin()));
             }
         }));
     }
 
-    private static Hooks cleaner(Cleaner cleaner) {
+    private static Hooks afterCleaning(Consumer<WatchedLog> damage) {
         return new Hooks() {
             @Override
-            public boolean compact(int brokerId, SimLog log, CleaningRun run, int newest) {
-                return cleaner.compact(log, run, newest);
+            public void afterCleaning(WatchedLog log) {
+                damage.accept(log);
             }
         };
     }
 
-    private interface Cleaner {
-        boolean compact(SimLog log, CleaningRun run, int newest);
+    /** The last batch that the cleaner could have written. */
+    private static StoredBatch lastCleaned(WatchedLog log) {
+        long end = log.real().logSegments().get(1).baseOffset();
+        return log.files().batches().get(Math.max(0, log.files().indexOf(end) - 1));
     }
 
     @Test
     void shouldNoticeCompactionThatDropsTheNewestValue() {
-        expect("CompactedKeepsTheNewest", cleaner((log, run, newest) -> {
-            boolean changed = log.compact(run, newest);
-            List<StoredBatch> batches = log.files().batches();
-            if (changed && batches.size() > newest + 3) {
-                batches.remove(batches.size() - newest - 2);
-            }
-            return changed;
-        }));
+        expect("CompactedKeepsTheNewest", afterCleaning(log -> Mutations.replace(log, lastCleaned(log), new byte[0])));
     }
 
     @Test
     void shouldNoticeTombstonesThatGoTooEarly() {
-        expect(
-                "CompactedKeepsTheNewest",
-                cleaner((log, run, newest) ->
-                        log.compact(new CleaningRun(run.endOffset(), run.nowMs(), 0, false), newest)));
+        expect("CompactedKeepsTheNewest", new Hooks() {
+            @Override
+            public Map<String, String> settings() {
+                return Map.of("log.cleaner.delete.retention.ms", "0");
+            }
+        });
     }
 
     @Test
     void shouldNoticeCompactionThatReachesIntoOpenTransactions() {
-        expect(
-                "CompactedKeepsTheNewest",
-                cleaner((log, run, newest) -> log.compactUpTo(run, log.highWatermark(), newest)));
+        expect("CompactedKeepsTheNewest", new Hooks() {
+            @Override
+            public void beforeCleaning(WatchedLog log) {
+                LogDefects.forgetProducers(log.real());
+            }
+        });
     }
 
     @Test
     void shouldNoticeCompactionThatChangesRecords() {
-        expect("CommittedNeverChanges", cleaner((log, run, newest) -> {
-            List<StoredBatch> batches = log.files().batches();
-            if (log.highWatermark() > 0 && log.files().indexOf(log.highWatermark() - 1) < batches.size()) {
-                int index = log.files().indexOf(log.highWatermark() - 1);
-                StoredBatch batch = batches.get(index);
-                byte[] rotten = batch.bytes().clone();
-                RecordBatch view = new RecordBatch(ByteBuffer.wrap(rotten), 0);
-                view.setProducerState(view.producerId(), view.producerEpoch(), view.baseSequence() + 1);
-                batches.set(index, StoredBatch.of(view));
-            }
-            return true;
+        expect("CommittedNeverChanges", afterCleaning(log -> {
+            StoredBatch batch = lastCleaned(log);
+            byte[] rotten = batch.bytes().clone();
+            RecordBatch view = new RecordBatch(ByteBuffer.wrap(rotten), 0);
+            view.setProducerState(view.producerId(), view.producerEpoch(), view.baseSequence() + 1);
+            Mutations.replace(log, batch, rotten);
         }));
     }
 }

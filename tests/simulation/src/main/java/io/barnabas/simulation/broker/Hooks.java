@@ -3,8 +3,7 @@ package io.barnabas.simulation.broker;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
-import io.barnabas.simulation.disk.SimLog;
-import io.barnabas.storage.compaction.CleaningRun;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.Map;
 
@@ -21,14 +20,15 @@ public interface Hooks {
     }
 
     /** Wraps a log of a broker. */
-    default PartitionLog log(int brokerId, SimLog log) {
+    default PartitionLog log(int brokerId, WatchedLog log) {
         return log;
     }
 
-    /** Compacts a log of a broker. See {@link SimLog#compact}. */
-    default boolean compact(int brokerId, SimLog log, CleaningRun run, int newest) {
-        return log.compact(run, newest);
-    }
+    /** The cleaner is about to look at a log of a compacted topic. */
+    default void beforeCleaning(WatchedLog log) {}
+
+    /** The cleaner has compacted a log, which is checked next. */
+    default void afterCleaning(WatchedLog log) {}
 
     /** Wraps a broker's access to ZooKeeper. */
     default MetadataStore store(int brokerId, MetadataStore store) {

@@ -18,6 +18,7 @@ import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.Frame;
 import io.barnabas.simulation.world.SimConnection;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -172,7 +173,13 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public void respond(ApiMessage response) {
             mute(usage == null ? 0 : usage.end(response));
-            byte[] bytes = Codec.encode(response, frame.version());
+            byte[] bytes;
+            try {
+                bytes = Codec.encode(response, frame.version());
+            } catch (UncheckedIOException e) {
+                closeConnection(e.getMessage());
+                return;
+            }
             end(new Frame(frame.apiKey(), frame.version(), frame.correlationId(), null, bytes));
         }
 

@@ -20,7 +20,6 @@ import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
-import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
@@ -37,7 +36,9 @@ import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.validation.SchemaIds;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class SimBroker {
     private int lives;
     private SimProcess process;
     private SimSession session;
+    private SimStorage storage;
     private SimLogs logs;
     private SimDiskThreads diskThreads;
     private Broker broker;
@@ -85,10 +87,13 @@ public final class SimBroker {
         all.put("zookeeper.connect", "zk:2181");
         all.put("listeners", LISTENER + "://" + host(id) + ":" + PORT);
         all.put("log.dirs", "/d0,/d1");
-        this.config = KafkaConfig.of(all);
-        this.disk = new SimDisk(config.get(ReplicationConfigs.MIN_INSYNC_REPLICAS));
         Random random = queue.random();
+        all.putIfAbsent("log.segment.bytes", Integer.toString(1_024 << random.nextInt(5)));
+        all.putIfAbsent("log.preallocate", Boolean.toString(random.nextInt(8) == 0));
+        all.putIfAbsent("barnabas.log.dir.unflushed.bytes", Integer.toString(1_024 << random.nextInt(8)));
+        this.config = KafkaConfig.of(all);
         this.time = new SimTime(queue, random.nextInt(4_000) - 2_000, random.nextInt(1_000_000));
+        this.disk = new SimDisk(time);
     }
 
     private static String host(int brokerId) {
@@ -175,9 +180,17 @@ public final class SimBroker {
         process = new SimProcess("broker " + id + "." + ++lives, id);
         serving = false;
         disk.repair();
+        storage = new SimStorage(queue, process, config, disk.paths(), time, this::uuid);
+        try {
+            storage.start();
+        } catch (IOException e) {
+            startAgainLater("could not open its log directories: " + e.getMessage());
+            return;
+        }
+        storage.manager().setLogDirFailureListener(this::onLogDirFailure);
         session = zooKeeper.connect(process);
         diskThreads = new SimDiskThreads(thread("log-writer"));
-        logs = new SimLogs(disk, diskThreads, time, log -> hooks.log(id, log));
+        logs = new SimLogs(storage.manager(), disk, diskThreads, log -> hooks.log(id, log));
         CoordinationThreads threads = name -> {
             SimExecutor thread = thread(name);
             if (name.startsWith("controller-event-thread")) {
@@ -212,12 +225,30 @@ public final class SimBroker {
         quotas.thenRun(this::register);
     }
 
+    private void startAgainLater(String reason) {
+        queue.note(process + " " + reason);
+        process.end();
+        queue.afterMs(2_000, "start again", this::start);
+    }
+
+    private void onLogDirFailure(LogDir dir) {
+        queue.note(process + " takes directory " + dir + " offline");
+        if (!isAlive()) {
+            return;
+        }
+        if (storage.manager().areAllOffline()) {
+            startAgainLater("has no directory left");
+        } else {
+            broker.onLogDirFailure(dir.path().toString());
+        }
+    }
+
     private BrokerPorts ports() {
         SimExecutor stateChanges = thread("replica-state-changes");
         SimDiskThreads ofProcess = diskThreads;
         BrokerExecutors executors = new BrokerExecutors(
                 thread("kafka-scheduler"),
-                thread("log-scheduler"),
+                storage.scheduler(),
                 task -> stateChanges.execute(() -> ofProcess.runAwaiting(task)),
                 thread("group-coordinator-timer"),
                 thread("group-metadata-manager"),
@@ -275,9 +306,7 @@ public final class SimBroker {
                 .registerBroker(registration)
                 .whenComplete((epoch, thrown) -> main.execute(() -> {
                     if (thrown != null) {
-                        queue.note(of + " could not register: " + thrown.getMessage());
-                        of.end();
-                        queue.afterMs(2_000, "start again", this::start);
+                        startAgainLater("could not register: " + thrown.getMessage());
                     } else {
                         queue.note(of + " has registered with epoch " + epoch);
                         broker.start();
@@ -308,9 +337,15 @@ public final class SimBroker {
         disk.losePower(queue.random());
     }
 
-    /** A log directory gives errors from now on. */
-    public void failDirectory(String directory) {
-        disk.fail(directory);
-        broker.replicaManager().onLogDirFailure(directory);
+    /** The end of a clean stop: flushes and closes the logs, which leaves the clean-shutdown files. */
+    public void stop() {
+        process.end();
+        storage.manager().checkpointHighWatermarks();
+        storage.manager().shutdown(coordination.brokerEpoch());
+    }
+
+    /** Lets the log cleaner compact the dirtiest log, if one is due. */
+    public void cleanOnce() {
+        storage.cleanOnce();
     }
 }

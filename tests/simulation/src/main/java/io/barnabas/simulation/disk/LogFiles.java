@@ -2,63 +2,126 @@ package io.barnabas.simulation.disk;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
-import io.barnabas.storage.log.index.AbortedTxn;
-import java.nio.file.Path;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.simulation.files.Inode;
+import io.barnabas.simulation.files.SimVolume;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** The directory of a partition. It survives restarts of the process. */
-public final class LogFiles implements LeaderEpochCheckpoint {
-    final TopicPartition topicPartition;
-    final String directory;
-    final List<StoredBatch> batches = new ArrayList<>();
-    Uuid topicId = Uuid.ZERO_UUID;
-    /** The offset at which an empty log continues. */
-    long startOffset;
+/**
+ * The batches in the segment files of a partition, for the checker. It reads the bytes itself, so it does not depend on the
+ * log or its recovery, and also works while the broker is down. If the files are lost, it is empty.
+ */
+public final class LogFiles {
+    private static final int OFFSET_DIGITS = 20;
 
-    /** The log is compacted below this offset. */
-    long cleanedEnd;
-    /** Where the log ended when it was compacted last. */
-    long endWhenCleaned;
-    /** The batches below {@link #cleanedEnd} before compaction. They take the place of producer snapshots. */
-    List<StoredBatch> original = List.of();
+    private final TopicPartition topicPartition;
+    private final Map<String, SimVolume> volumes;
+    private Map<Inode, Segment> segments = new IdentityHashMap<>();
+    private List<StoredBatch> batches = List.of();
+    private Uuid topicId = Uuid.ZERO_UUID;
+    private long startOffset;
+    private SimVolume volume;
+    private String path;
+    private long seenChanges;
+    /** The first offset that a power failure has lost or damaged. It counts until the log is open again. */
+    private long lostFrom = Long.MAX_VALUE;
 
-    /** The entries of the aborted transaction index that compaction has retained. */
-    List<AbortedTxn> abortedBelowCleanedEnd = List.of();
+    /** The batches of one file. Only appended bytes are parsed again. */
+    private static final class Segment {
+        private final List<StoredBatch> batches = new ArrayList<>();
+        private int rewrites;
+        private int position;
 
-    long flushedEnd;
-    long checkpointedHighWatermark;
-    private List<Line> epochs = List.of();
+        void parse(Inode file) {
+            if (rewrites != file.rewrites()) {
+                rewrites = file.rewrites();
+                position = 0;
+                batches.clear();
+            }
+            while (file.size() - position >= RecordBatch.LOG_OVERHEAD) {
+                ByteBuffer content = file.content();
+                int length = content.getInt(position + Long.BYTES);
+                if (length < RecordBatch.RECORD_BATCH_OVERHEAD - RecordBatch.LOG_OVERHEAD
+                        || length > file.size() - position - RecordBatch.LOG_OVERHEAD) {
+                    return;
+                }
+                batches.add(StoredBatch.of(new RecordBatch(content, position)));
+                position += RecordBatch.LOG_OVERHEAD + length;
+            }
+        }
+    }
 
-    LogFiles(TopicPartition topicPartition, String directory) {
+    /** @param volumes by the path of their log directory */
+    LogFiles(TopicPartition topicPartition, Map<String, SimVolume> volumes) {
         this.topicPartition = topicPartition;
-        this.directory = directory;
+        this.volumes = volumes;
+    }
+
+    /** A broker has recovered or created the log. From now on the files count as they are. */
+    void onOpened(String logDirectory) {
+        volume = volumes.get(logDirectory);
+        path = logDirectory + "/" + topicPartition;
+        lostFrom = Long.MAX_VALUE;
+        seenChanges = -1;
+    }
+
+    /** @param before the batches before the power failure */
+    void onPowerLoss(List<StoredBatch> before) {
+        for (StoredBatch batch : before) {
+            int index = indexOf(batch.baseOffset());
+            if (index == batches.size() || !isIntact(batches.get(index), batch)) {
+                lostFrom = batch.baseOffset();
+                seenChanges = -1;
+                return;
+            }
+        }
+        // Batches whose truncation was undone are not a part of the log that anybody relies on.
+        lostFrom = before.isEmpty() ? 0 : before.get(before.size() - 1).lastOffset() + 1;
+        seenChanges = -1;
+    }
+
+    /** The power failure may have undone a compaction. */
+    private static boolean isIntact(StoredBatch now, StoredBatch before) {
+        return now.isSame(before) || now.view().isValid() && before.isSameOrCompacted(now);
     }
 
     public TopicPartition topicPartition() {
         return topicPartition;
     }
 
+    /** The id that the log had when it was last open. */
     public Uuid topicId() {
         return topicId;
     }
 
+    void topicId(Uuid id) {
+        topicId = id;
+    }
+
+    /** The base offset of the first segment. */
     public long startOffset() {
+        refresh();
         return startOffset;
     }
 
     public long endOffset() {
+        refresh();
         return batches.isEmpty() ? startOffset : batches.get(batches.size() - 1).lastOffset() + 1;
     }
 
-    /** Returns the batches, oldest first. */
+    /** Returns the batches, oldest first. The list does not follow later changes. */
     public List<StoredBatch> batches() {
+        refresh();
         return batches;
     }
 
     /** Returns the index of the batch that contains this offset, or of the next batch. */
     public int indexOf(long offset) {
+        refresh();
         int low = 0;
         int high = batches.size();
         while (low < high) {
@@ -72,77 +135,40 @@ public final class LogFiles implements LeaderEpochCheckpoint {
         return low;
     }
 
-    public long cleanedEnd() {
-        return cleanedEnd;
+    private void refresh() {
+        if (seenChanges == volume.changes()) {
+            return;
+        }
+        seenChanges = volume.changes();
+        Map<Inode, Segment> known = segments;
+        segments = new IdentityHashMap<>(known.size());
+        batches = new ArrayList<>(batches.size() + 8);
+        startOffset = 0;
+        Inode directory = volume.find(path);
+        if (directory == null) {
+            return;
+        }
+        directory.children().forEach((name, file) -> {
+            // The replacement of segments may have been interrupted. Then old and new segments overlap.
+            if (name.endsWith(".log") || name.endsWith(".log.swap")) {
+                if (segments.isEmpty()) {
+                    startOffset = Math.min(lostFrom, Long.parseLong(name, 0, OFFSET_DIGITS, 10));
+                }
+                Segment segment = known.containsKey(file) ? known.get(file) : new Segment();
+                segments.put(file, segment);
+                segment.parse(file);
+                add(segment);
+            }
+        });
     }
 
-    /** Replaces the first {@code count} batches with the cleaned ones. */
-    void onCleaned(int count, List<StoredBatch> cleaned, long end) {
-        List<StoredBatch> replaced = new ArrayList<>();
-        original.stream().filter(batch -> batch.lastOffset() < cleanedEnd).forEach(replaced::add);
-        for (StoredBatch batch : batches.subList(0, count)) {
-            if (batch.baseOffset() >= cleanedEnd) {
-                replaced.add(batch);
+    private void add(Segment segment) {
+        long end = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).lastOffset() + 1;
+        for (StoredBatch batch : segment.batches) {
+            if (batch.baseOffset() >= end && batch.lastOffset() < lostFrom) {
+                batches.add(batch);
+                end = batch.lastOffset() + 1;
             }
         }
-        original = replaced;
-        endWhenCleaned = endOffset();
-        List<StoredBatch> kept = batches.subList(0, count);
-        kept.clear();
-        batches.addAll(0, cleaned);
-        cleanedEnd = end;
-    }
-
-    /** Resets the compaction state after a full truncation. */
-    void forgetCleaning() {
-        cleanedEnd = startOffset;
-        endWhenCleaned = 0;
-        original = List.of();
-        abortedBelowCleanedEnd = List.of();
-    }
-
-    /**
-     * Returns the batches to rebuild the producer state from. Uses the uncompacted ones if the log is shorter than when cleaned.
-     */
-    List<StoredBatch> producersToReplay() {
-        if (endOffset() >= endWhenCleaned) {
-            return batches;
-        }
-        List<StoredBatch> all = new ArrayList<>(original);
-        all.addAll(batches.subList(indexOf(cleanedEnd), batches.size()));
-        return all;
-    }
-
-    void sync() {
-        flushedEnd = endOffset();
-    }
-
-    /** Simulates a power loss: drops the batches from this offset on. */
-    void loseFrom(long offset) {
-        while (!batches.isEmpty() && batches.get(batches.size() - 1).lastOffset() >= offset) {
-            batches.remove(batches.size() - 1);
-        }
-        long end = endOffset();
-        epochs = epochs.stream().filter(line -> line.startOffset() < end).toList();
-    }
-
-    @Override
-    public List<Line> read() {
-        return epochs;
-    }
-
-    @Override
-    public void write(List<Line> entries) {
-        epochs = List.copyOf(entries);
-    }
-
-    @Override
-    public void flush() {
-        // Nothing to do. After a power loss, the log end offset decides which epochs remain.
-    }
-
-    @Override
-    public void updateParent(Path partitionDirectory) {
-        // Nothing to do. A simulated log never moves.
     }
 }

@@ -1,14 +1,18 @@
 package io.barnabas.simulation.disk;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.RegistrationMemory;
-import java.util.Collection;
+import io.barnabas.simulation.files.SimFileSystem;
+import io.barnabas.simulation.files.SimVolume;
+import io.barnabas.storage.log.UnifiedLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -16,74 +20,66 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The disks of one machine: two log directories and the broker's stored registration. */
+/** The disks of one machine: two log directories on a volume each, and the broker's stored registration. */
 public final class SimDisk implements RegistrationMemory {
-    private final List<String> directories = List.of("/d0", "/d1");
-    private final Map<String, LogFiles> logs = new TreeMap<>();
-    private final Set<String> failed = new HashSet<>();
+    private final Map<String, SimVolume> volumes = new TreeMap<>();
+    private final List<Path> paths = new ArrayList<>();
+    private final Map<TopicPartition, LogFiles> logs = new LinkedHashMap<>();
     private final Set<TopicPartition> hitByErrors = new HashSet<>();
-    private final int minInSyncReplicas;
     private long rememberedEpoch = -1;
     private int errorsToThrow;
 
-    /** @param minInSyncReplicas of every topic */
-    public SimDisk(int minInSyncReplicas) {
-        this.minInSyncReplicas = minInSyncReplicas;
+    /** @param time gives files their modification times */
+    public SimDisk(Time time) {
+        for (String directory : List.of("/d0", "/d1")) {
+            SimVolume volume = new SimVolume(time);
+            volumes.put(directory, volume);
+            paths.add(new SimFileSystem(volume).getPath(directory));
+        }
     }
 
-    int minInSyncReplicas() {
-        return minInSyncReplicas;
+    /** The log directories. */
+    public List<Path> paths() {
+        return paths;
     }
 
-    public List<String> directories() {
-        return directories;
+    /** The volumes, in the order of {@link #paths}. */
+    public List<SimVolume> volumes() {
+        return List.copyOf(volumes.values());
     }
 
-    /** All logs, in a fixed order. */
-    public Collection<LogFiles> logs() {
-        return logs.values();
-    }
-
-    /** The log of a partition, null when there is none. */
+    /** The files of a partition, null if no broker has opened its log or the last one has deleted it. */
     public LogFiles log(TopicPartition partition) {
-        return logs.get(partition.toString());
+        return logs.get(partition);
     }
 
-    LogFiles create(TopicPartition partition) {
-        String directory = directories.get(Math.floorMod(partition.hashCode(), directories.size()));
-        throwIfFailed(directory);
-        LogFiles files = new LogFiles(partition, directory);
-        logs.put(partition.toString(), files);
+    LogFiles onOpened(UnifiedLog log) {
+        LogFiles files = logs.computeIfAbsent(log.topicPartition(), partition -> new LogFiles(partition, volumes));
+        files.onOpened(log.logDir().path().toString());
         return files;
     }
 
-    void delete(TopicPartition partition) {
-        logs.remove(partition.toString());
+    void onDeleted(TopicPartition partition) {
+        logs.remove(partition);
     }
 
-    /** The directory gives errors from now on, until it is replaced. */
-    public void fail(String directory) {
-        failed.add(directory);
+    /** Whether a volume has failed, or is going to. */
+    public boolean isFailing() {
+        return volumes.values().stream().anyMatch(SimVolume::isFailing);
     }
 
-    public boolean isFailed(String directory) {
-        return failed.contains(directory);
-    }
-
-    /** Makes all failed directories work again, with their data intact. */
+    /** Makes all failed volumes work again, with their data intact. */
     public void repair() {
-        failed.clear();
-    }
-
-    void throwIfFailed(String directory) {
-        if (failed.contains(directory)) {
-            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Log directory " + directory + " failed");
-        }
+        volumes.values().forEach(SimVolume::repair);
     }
 
     /** This many of the next appends to the clients' topics throw an {@link Error}, as if a codec could not be loaded. */
     public void breakAppends(int count) {
         errorsToThrow = count;
+    }
+
+    boolean breaksAppends() {
+        return errorsToThrow > 0;
     }
 
     /** Whether an append to this partition has ever thrown an {@link Error}. */
@@ -95,41 +91,35 @@ public final class SimDisk implements RegistrationMemory {
      * Spares a producer's first batch. Clients do not retry after UNKNOWN_SERVER_ERROR, and a log accepts any sequence
      * number of an unknown producer, as Apache's does. So the next batch in flight would rightly leave a gap.
      */
-    void throwIfAppendFails(LogFiles files, MemoryRecords records) {
-        throwIfFailed(files.directory);
-        if (errorsToThrow == 0 || InternalTopics.contains(files.topicPartition.topic())) {
+    void throwIfAppendFails(TopicPartition partition, MemoryRecords records) {
+        if (errorsToThrow == 0 || InternalTopics.contains(partition.topic())) {
             return;
         }
         RecordBatch batch = records.firstBatch();
         if (batch != null && batch.baseSequence() != 0) {
             errorsToThrow--;
-            hitByErrors.add(files.topicPartition);
-            throw new UnsatisfiedLinkError("simulated, in an append to " + files.topicPartition);
+            hitByErrors.add(partition);
+            throw new UnsatisfiedLinkError("simulated, in an append to " + partition);
         }
     }
 
-    /** Everything that was written is on the device, as after a clean stop. */
-    public void sync() {
-        logs.values().forEach(LogFiles::sync);
-    }
-
-    /** Flushes a random subset of the logs, like the kernel's write-back. */
+    /** Flushes a random subset of the files, like the kernel's write-back. */
     public void writeBack(Random random) {
-        for (LogFiles log : logs.values()) {
-            if (random.nextInt(3) > 0) {
-                log.sync();
-            }
-        }
+        volumes.values().forEach(volume -> volume.writeBack(random));
     }
 
-    /** Simulates a power loss: each log loses a random part of its unflushed end. */
+    /** Simulates a power loss. The files of each log then end before the first batch that is lost or damaged. */
     public void losePower(Random random) {
-        for (LogFiles log : logs.values()) {
-            long unflushed = log.endOffset() - log.flushedEnd;
-            if (unflushed > 0) {
-                log.loseFrom(log.flushedEnd + (long) (random.nextDouble() * (unflushed + 1)));
-            }
-        }
+        Map<LogFiles, List<StoredBatch>> before = new LinkedHashMap<>();
+        logs.values().forEach(log -> before.put(log, log.batches()));
+        volumes.values().forEach(volume -> volume.losePower(random));
+        before.forEach(LogFiles::onPowerLoss);
+    }
+
+    /** Replaces all volumes with empty ones, while the broker is down. The files of each log then end at offset 0. */
+    public void wipe() {
+        volumes.values().forEach(SimVolume::wipe);
+        rememberedEpoch = -1;
     }
 
     @Override

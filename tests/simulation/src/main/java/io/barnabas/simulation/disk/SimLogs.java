@@ -1,133 +1,94 @@
 package io.barnabas.simulation.disk;
 
-import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.replica.PartitionLogs;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.replica.LogManagerLogs;
+import io.barnabas.server.replica.TopicOverrides;
+import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.PartitionLog;
-import java.util.ArrayList;
+import io.barnabas.storage.log.UnifiedLog;
 import java.util.Collection;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The logs of a machine that the current process has open. */
-public final class SimLogs implements PartitionLogs {
+/** The real logs of a process. Each one that the broker gets is watched. */
+public final class SimLogs extends LogManagerLogs {
+    /** The topics whose logs are compacted. All other settings are the brokers' defaults. */
+    public static final Set<String> COMPACTED = Set.of("__consumer_offsets", "__transaction_state", "table");
+
     private final SimDisk disk;
     private final SimDiskThreads threads;
-    private final Time time;
-    private final Function<SimLog, PartitionLog> wrapper;
-    private final Map<String, SimLog> open = new TreeMap<>();
-    private final Map<String, PartitionLog> wrapped = new TreeMap<>();
+    private final Function<WatchedLog, PartitionLog> wrapper;
+    private final Map<TopicPartition, WatchedLog> open = new LinkedHashMap<>();
+    private final Map<TopicPartition, PartitionLog> wrapped = new LinkedHashMap<>();
 
     /** @param wrapper returns the log that the broker uses: the log itself, or one with a deliberate defect */
-    public SimLogs(SimDisk disk, SimDiskThreads threads, Time time, Function<SimLog, PartitionLog> wrapper) {
+    public SimLogs(
+            LogManager manager, SimDisk disk, SimDiskThreads threads, Function<WatchedLog, PartitionLog> wrapper) {
+        super(manager, overrides());
         this.threads = threads;
         this.disk = disk;
-        this.time = time;
         this.wrapper = wrapper;
-        // Open all logs at the start, like the log manager, so that logs without a role keep their high watermarks.
-        disk.logs().forEach(files -> {
-            if (!disk.isFailed(files.directory)) {
-                open(files);
-            }
-        });
     }
 
-    private SimLog open(LogFiles files) {
-        SimLog log = new SimLog(files, disk, threads, time);
-        open.put(files.topicPartition.toString(), log);
-        wrapped.put(files.topicPartition.toString(), wrapper.apply(log));
-        return log;
+    /** The settings of the topics. They do not come from the store, because the only thread cannot wait for it. */
+    public static TopicOverrides overrides() {
+        TopicOverrides overrides = new TopicOverrides(null, 0);
+        for (String topic : COMPACTED) {
+            overrides.onConfigChange(ConfigEntity.topic(topic), Map.of(LogConfigKeys.CLEANUP_POLICY, "compact"));
+        }
+        return overrides;
     }
 
-    /** The logs that are open, in a fixed order. */
-    public Collection<SimLog> open() {
+    /** The logs that the broker has asked for, in a fixed order. */
+    public Collection<WatchedLog> open() {
         return open.values();
     }
 
-    /** The log of a partition, null when it is not open. */
-    public SimLog log(TopicPartition partition) {
-        return open.get(partition.toString());
+    /** The log of a partition, null when the broker has not asked for it. */
+    public WatchedLog log(TopicPartition partition) {
+        return open.get(partition);
     }
 
     @Override
     public void prepare(Set<String> topics) {
-        // All topics have the same settings.
-    }
-
-    @Override
-    public PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew) {
-        SimLog log = open.get(topicPartition.toString());
-        if (log == null) {
-            LogFiles files = disk.log(topicPartition);
-            if (files != null || !isNew && disk.directories().stream().anyMatch(disk::isFailed)) {
-                throw new ApiException(
-                        Errors.KAFKA_STORAGE_ERROR, "The log directory of " + topicPartition + " is offline");
-            }
-            log = open(disk.create(topicPartition));
-        }
-        LogFiles files = log.files();
-        disk.throwIfFailed(files.directory);
-        if (!topicId.equals(Uuid.ZERO_UUID)) {
-            if (!files.topicId.equals(Uuid.ZERO_UUID) && !files.topicId.equals(topicId)) {
-                throw new ApiException(
-                        Errors.INCONSISTENT_TOPIC_ID,
-                        topicPartition + " is of topic " + files.topicId + ", not of " + topicId);
-            }
-            files.topicId = topicId;
-        }
-        return wrapped.get(topicPartition.toString());
-    }
-
-    @Override
-    public void delete(TopicPartition topicPartition) {
-        open.remove(topicPartition.toString());
-        wrapped.remove(topicPartition.toString());
-        disk.delete(topicPartition);
+        // See overrides().
     }
 
     @Override
     public void forget(String topic) {
-        // There is no state per topic.
+        // See overrides().
     }
 
     @Override
-    public List<Directory> describe() {
-        List<Directory> described = new ArrayList<>();
-        for (String directory : disk.directories()) {
-            Map<TopicPartition, LogDescription> logs = new java.util.LinkedHashMap<>();
-            for (SimLog log : open.values()) {
-                if (log.directory().equals(directory)) {
-                    logs.put(log.files().topicPartition, new LogDescription(0, log.logEndOffset(), false, 0));
-                }
-            }
-            Errors error = disk.isFailed(directory) ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
-            described.add(new Directory(directory, error, -1, -1, logs));
+    public PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew) {
+        UnifiedLog real = (UnifiedLog) super.getOrCreate(topicPartition, topicId, isNew);
+        WatchedLog log = open.get(topicPartition);
+        if (log == null) {
+            log = new WatchedLog(real, disk.onOpened(real), disk, threads);
+            open.put(topicPartition, log);
+            wrapped.put(topicPartition, wrapper.apply(log));
         }
-        return described;
+        real.topicId().ifPresent(log.files()::topicId);
+        return wrapped.get(topicPartition);
+    }
+
+    @Override
+    public void delete(TopicPartition topicPartition) {
+        super.delete(topicPartition);
+        open.remove(topicPartition);
+        wrapped.remove(topicPartition);
+        disk.onDeleted(topicPartition);
     }
 
     @Override
     public boolean isIn(PartitionLog log, String directory) {
-        for (Map.Entry<String, PartitionLog> entry : wrapped.entrySet()) {
-            if (entry.getValue() == log) {
-                return open.get(entry.getKey()).directory().equals(directory);
-            }
-        }
-        return false;
-    }
-
-    @Override
-    public void checkpointHighWatermarks() {
-        for (SimLog log : open.values()) {
-            if (!disk.isFailed(log.directory())) {
-                log.files().checkpointedHighWatermark = log.highWatermark();
-            }
-        }
+        return open.values().stream()
+                .anyMatch(
+                        each -> wrapped.get(each.real().topicPartition()) == log && super.isIn(each.real(), directory));
     }
 }

@@ -1,2 +1,2 @@
-/** In-memory disks. Their data survives the end of a process. Unflushed data may be lost in a power failure. */
+/** The disks of a machine with the real logs on them, and the checker's view of their files. */
 package io.barnabas.simulation.disk;

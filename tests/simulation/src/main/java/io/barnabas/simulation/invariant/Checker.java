@@ -5,8 +5,8 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.partition.Partition;
 import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.broker.SimBroker;
-import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -88,11 +88,11 @@ public final class Checker {
     }
 
     /** A broker has compacted a log. */
-    public void onCompacted(SimBroker broker, SimLog log) {
+    public void onCompacted(SimBroker broker, WatchedLog log) {
         PartitionHistory history =
                 histories.of(log.files().topicId(), log.files().topicPartition());
-        queue.note("broker " + broker.id() + " has compacted " + history.partition + " below "
-                + log.files().cleanedEnd() + ": " + log.files().batches().size() + " batches are left");
+        queue.note("broker " + broker.id() + " has compacted " + history.partition + ": "
+                + log.files().batches().size() + " batches are left");
         compacted.check(broker.id(), history, log.files(), log.highWatermark());
         String missing = history.forgiven ? null : history.whatIsWrong(log.files(), log.highWatermark());
         if (missing != null) {
@@ -102,7 +102,7 @@ public final class Checker {
     }
 
     private void look(SimBroker broker, Partition partition) {
-        SimLog log = broker.logs().log(partition.topicPartition());
+        WatchedLog log = broker.logs().log(partition.topicPartition());
         if (log == null || log.files().topicId().equals(Uuid.ZERO_UUID)) {
             return;
         }
@@ -123,7 +123,7 @@ public final class Checker {
     }
 
     private void change(Invariant.Replica replica, Seen last) {
-        SimLog log = replica.log();
+        WatchedLog log = replica.log();
         if (replica.state() != last.state) {
             note(replica, last.state);
             invariants.forEach(invariant ->
@@ -154,7 +154,7 @@ public final class Checker {
     }
 
     private void compare(Invariant.Replica replica, Seen last) {
-        SimLog log = replica.log();
+        WatchedLog log = replica.log();
         PartitionHistory history = replica.history();
         List<StoredBatch> batches = log.files().batches();
         for (int i = log.files().indexOf(last.comparedTo); i < batches.size(); i++) {
@@ -162,6 +162,7 @@ public final class Checker {
             if (batch.lastOffset() >= log.highWatermark()) {
                 break;
             }
+            committedNeverChanges.checkFollows(replica, batch, last.comparedTo);
             if (batch.baseOffset() >= history.committedEnd()) {
                 history.committed.add(batch);
                 history.committedAtMs.add(queue.nowMs());

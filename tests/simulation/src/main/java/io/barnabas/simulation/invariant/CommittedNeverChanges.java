@@ -8,6 +8,13 @@ final class CommittedNeverChanges extends Invariant {
         super(histories);
     }
 
+    /** Only compaction may leave a gap between the end of a batch and the next batch. */
+    void checkFollows(Replica replica, StoredBatch batch, long endBefore) {
+        if (batch.baseOffset() > endBefore && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
+            violated("the " + replica + " has no records between offset " + endBefore + " and " + batch);
+        }
+    }
+
     /** Compares a batch below a replica's high watermark with the batch that was committed at that offset. */
     void compare(Replica replica, StoredBatch batch) {
         StoredBatch known = replica.history().committedAt(batch.baseOffset());

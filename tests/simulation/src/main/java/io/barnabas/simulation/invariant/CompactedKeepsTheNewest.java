@@ -4,13 +4,13 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.Record;
 import io.barnabas.partition.PartitionState;
 import io.barnabas.simulation.disk.LogFiles;
-import io.barnabas.simulation.disk.SimLog;
+import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,8 +21,6 @@ import java.util.function.LongSupplier;
 public final class CompactedKeepsTheNewest extends Invariant {
     /** delete.retention.ms of all compacted topics, in the simulated world's time. */
     public static final long DELETE_RETENTION_MS = 8_000;
-
-    private static final Set<String> TOPICS = Set.of("__consumer_offsets", MarkersFollowDecisions.TOPIC, "table");
 
     private final LongSupplier nowMs;
 
@@ -37,11 +35,11 @@ public final class CompactedKeepsTheNewest extends Invariant {
 
     /** Whether logs of this partition are compacted. */
     public static boolean isCompacted(TopicPartition partition) {
-        return TOPICS.contains(partition.topic());
+        return SimLogs.COMPACTED.contains(partition.topic());
     }
 
     @Override
-    void onState(int brokerId, PartitionHistory history, SimLog log, PartitionState before, PartitionState now) {
+    void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
         boolean begins = beginsToLead(history, before, now);
         if (begins && isCompacted(history.partition)) {
             check(brokerId, history, log.files(), log.logEndOffset());
@@ -76,7 +74,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
             if (!mayBeGone) {
                 violated("the log of " + history + " on broker " + brokerId + " has lost the newest "
                         + (record.hasValue() ? "value" : "tombstone") + " of a key, at offset " + record.offset()
-                        + "; it is compacted below " + log.cleanedEnd() + " and ends at " + log.endOffset());
+                        + "; it ends at " + log.endOffset());
             }
         });
     }

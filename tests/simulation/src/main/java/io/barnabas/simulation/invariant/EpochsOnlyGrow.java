@@ -5,7 +5,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.partition.PartitionState;
-import io.barnabas.simulation.disk.SimLog;
+import io.barnabas.simulation.disk.WatchedLog;
 import java.util.List;
 
 /** Leader epochs, partition epochs and controller epochs never go back, in ZooKeeper and within a process. */
@@ -17,7 +17,7 @@ final class EpochsOnlyGrow extends Invariant {
     }
 
     @Override
-    void onState(int brokerId, PartitionHistory history, SimLog log, PartitionState before, PartitionState now) {
+    void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
         if (before != null
                 && (now.leaderEpoch() < before.leaderEpoch() || now.partitionEpoch() < before.partitionEpoch())) {
             violated("broker " + brokerId + " went back in " + history + ": from " + before + " to " + now);

@@ -3,8 +3,8 @@ package io.barnabas.simulation.invariant;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.PartitionState;
-import io.barnabas.simulation.disk.SimLog;
 import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
 import java.util.List;
 
 /** A rule. It is notified of everything that could break it. */
@@ -30,7 +30,7 @@ abstract class Invariant {
     }
 
     /** A replica has another state than before its broker's last event. {@code before} is null for the first one. */
-    void onState(int brokerId, PartitionHistory history, SimLog log, PartitionState before, PartitionState now) {}
+    void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {}
 
     /** A replica's high watermark moved. */
     void onHighWatermark(Replica replica, long before) {}
@@ -45,7 +45,7 @@ abstract class Invariant {
     void onStateWritten(PartitionHistory history, io.barnabas.metadata.PartitionRegistration before) {}
 
     /** A replica after an event of its broker. */
-    record Replica(int brokerId, PartitionHistory history, SimLog log, PartitionState state) {
+    record Replica(int brokerId, PartitionHistory history, WatchedLog log, PartitionState state) {
         @Override
         public String toString() {
             return "replica of " + history + " on broker " + brokerId;

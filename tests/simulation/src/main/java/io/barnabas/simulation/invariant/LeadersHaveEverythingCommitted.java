@@ -1,7 +1,7 @@
 package io.barnabas.simulation.invariant;
 
 import io.barnabas.partition.PartitionState;
-import io.barnabas.simulation.disk.SimLog;
+import io.barnabas.simulation.disk.WatchedLog;
 
 /** A new leader has every committed record at its offset, and so every record that was acknowledged with acks=all. */
 final class LeadersHaveEverythingCommitted extends Invariant {
@@ -10,7 +10,7 @@ final class LeadersHaveEverythingCommitted extends Invariant {
     }
 
     @Override
-    void onState(int brokerId, PartitionHistory history, SimLog log, PartitionState before, PartitionState now) {
+    void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
         boolean begins = beginsToLead(history, before, now);
         String missing = begins ? history.whatIsMissing(log.files()) : null;
         if (missing != null) {

@@ -2,7 +2,7 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.PartitionState;
-import io.barnabas.simulation.disk.SimLog;
+import io.barnabas.simulation.disk.WatchedLog;
 
 /** Checks that each leader epoch of a partition has only one leader. */
 final class OneLeaderPerEpoch extends Invariant {
@@ -11,7 +11,7 @@ final class OneLeaderPerEpoch extends Invariant {
     }
 
     @Override
-    void onState(int brokerId, PartitionHistory history, SimLog log, PartitionState before, PartitionState now) {
+    void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
         if (now instanceof Leader leader) {
             Integer known = history.leaders.putIfAbsent(leader.leaderEpoch(), brokerId);
             if (known != null && known != brokerId) {

@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** A thread of a simulated process. It runs its tasks one at a time and in order, each after a short delay. */
 public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService {
@@ -19,11 +20,18 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     private final EventQueue queue;
     private final SimProcess process;
     private final String name;
+    private final Predicate<RuntimeException> isExpected;
     private long lastNs;
     private int queued;
     private boolean shutdown;
 
     public SimExecutor(EventQueue queue, SimProcess process, String name) {
+        this(queue, process, name, thrown -> false);
+    }
+
+    /** @param isExpected whether a task may throw this exception. Any other fails the run */
+    public SimExecutor(EventQueue queue, SimProcess process, String name, Predicate<RuntimeException> isExpected) {
+        this.isExpected = isExpected;
         this.queue = queue;
         this.process = process;
         this.name = name;
@@ -51,7 +59,9 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         try {
             task.run();
         } catch (RuntimeException e) {
-            queue.fail(new IllegalStateException(process + "'s " + name + " failed: " + e, e));
+            if (!isExpected.test(e)) {
+                queue.fail(new IllegalStateException(process + "'s " + name + " failed: " + e, e));
+            }
         }
     }
 

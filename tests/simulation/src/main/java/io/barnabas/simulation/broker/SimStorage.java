@@ -1,0 +1,121 @@
+package io.barnabas.simulation.broker;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.LogSettings;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.simulation.disk.SimLogs;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.SimExecutor;
+import io.barnabas.simulation.world.SimProcess;
+import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogEnvironment;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.cleaner.LogCleaner;
+import io.barnabas.storage.space.FileDescriptors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The production log manager and log cleaner of one process, on simulated threads. */
+final class SimStorage {
+    private static final int MAX_POOL_DELAY_MS = 300;
+
+    private final EventQueue queue;
+    private final SimProcess process;
+    private final KafkaConfig config;
+    private final SimExecutor scheduler;
+    private final LogManager manager;
+    private LogCleaner cleaner;
+
+    SimStorage(
+            EventQueue queue, SimProcess process, KafkaConfig config, List<Path> paths, Time time, Supplier<Uuid> ids) {
+        this.queue = queue;
+        this.process = process;
+        this.config = config;
+        // The flush of a rolled segment throws after it has taken its directory offline.
+        this.scheduler = new SimExecutor(
+                queue,
+                process,
+                "log-scheduler",
+                thrown -> thrown instanceof ApiException known && known.error() == Errors.KAFKA_STORAGE_ERROR);
+        LogManagerSettings settings = LogSettings.of(config, paths);
+        LogEnvironment environment =
+                new LogEnvironment((name, threads) -> pool(name), FileDescriptors.unlimited(), ids);
+        this.manager =
+                new LogManager(settings, LogConfig.of(config.topicConfigDefaults()), scheduler, time, environment);
+    }
+
+    LogManager manager() {
+        return manager;
+    }
+
+    SimExecutor scheduler() {
+        return scheduler;
+    }
+
+    /** Starts the recovery. It runs while the broker registers. */
+    void start() throws IOException {
+        manager.startLoading(SimLogs.overrides());
+        // The rule about tombstones counts in the world's time. The cleaner has no thread: see cleanOnce().
+        cleaner = new LogCleaner(LogSettings.cleaner(config), manager, id -> scheduler, new SimTime(queue, 0, 0));
+        manager.useCleaning(cleaner);
+    }
+
+    /** Compacts the dirtiest log, if one is due. */
+    void cleanOnce() {
+        cleaner.cleanOnce();
+        if (!cleaner.uncleanablePartitions().isEmpty()
+                && manager.logDirs().stream().noneMatch(dir -> dir.isOffline())) {
+            throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());
+        }
+    }
+
+    /** Its tasks start late. After the end of the process they run at once, because the shutdown waits for them. */
+    private ExecutorService pool(String name) {
+        SimExecutor thread = new SimExecutor(queue, process, name);
+        return new AbstractExecutorService() {
+            @Override
+            public void execute(Runnable task) {
+                if (process.isAlive()) {
+                    thread.schedule(task, queue.random().nextInt(MAX_POOL_DELAY_MS), TimeUnit.MILLISECONDS);
+                } else {
+                    task.run();
+                }
+            }
+
+            @Override
+            public void shutdown() {
+                thread.shutdown();
+            }
+
+            @Override
+            public List<Runnable> shutdownNow() {
+                return thread.shutdownNow();
+            }
+
+            @Override
+            public boolean isShutdown() {
+                return thread.isShutdown();
+            }
+
+            @Override
+            public boolean isTerminated() {
+                return thread.isTerminated();
+            }
+
+            @Override
+            public boolean awaitTermination(long timeout, TimeUnit unit) {
+                return true;
+            }
+        };
+    }
+}

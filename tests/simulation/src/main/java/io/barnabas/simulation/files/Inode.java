@@ -1,0 +1,135 @@
+package io.barnabas.simulation.files;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A file or a directory. A file has the content that readers see, the content on the device, and the changes between. */
+public final class Inode {
+    /** The unit that a device writes completely or not at all. It is scaled down like the segments. */
+    private static final int SECTOR_BYTES = 64;
+
+    /** Null for a file. */
+    final TreeMap<String, Inode> children;
+
+    long modifiedMs;
+    private final Content cached = new Content();
+    private final List<Change> unflushed = new ArrayList<>();
+    private final Content durable = new Content();
+    private int rewrites;
+
+    /**
+     * A write, or a truncation to {@code position} if there are no bytes.
+     *
+     * @param journalEnd the change cannot survive without the entries of the journal below this number
+     */
+    private record Change(int position, byte[] bytes, long journalEnd) {}
+
+    /** Bytes beyond the size are zeros. */
+    private static final class Content {
+        private byte[] bytes = new byte[0];
+        private int size;
+
+        void resize(int newSize) {
+            if (newSize < size) {
+                Arrays.fill(bytes, newSize, size, (byte) 0);
+            } else if (newSize > bytes.length) {
+                bytes = Arrays.copyOf(bytes, Math.max(newSize, 2 * bytes.length));
+            }
+            size = newSize;
+        }
+
+        void write(int position, byte[] source, int length) {
+            resize(Math.max(size, position + length));
+            System.arraycopy(source, 0, bytes, position, length);
+        }
+
+        void apply(Change change) {
+            if (change.bytes == null) {
+                resize(change.position);
+            } else {
+                write(change.position, change.bytes, change.bytes.length);
+            }
+        }
+    }
+
+    Inode(boolean isDirectory) {
+        this.children = isDirectory ? new TreeMap<>() : null;
+    }
+
+    /** The entries of a directory. */
+    public SortedMap<String, Inode> children() {
+        return Collections.unmodifiableSortedMap(children);
+    }
+
+    public int size() {
+        return cached.size;
+    }
+
+    /** The content, without a copy. It is valid until the next change. */
+    public ByteBuffer content() {
+        return ByteBuffer.wrap(cached.bytes, 0, cached.size);
+    }
+
+    /** Counts the changes other than appends. */
+    public int rewrites() {
+        return rewrites;
+    }
+
+    void write(int position, byte[] bytes, long journalEnd) {
+        change(new Change(position, bytes, journalEnd));
+    }
+
+    void truncate(int size, long journalEnd) {
+        change(new Change(size, null, journalEnd));
+    }
+
+    private void change(Change change) {
+        rewrites += change.position < cached.size ? 1 : 0;
+        cached.apply(change);
+        unflushed.add(change);
+    }
+
+    void flush() {
+        unflushed.forEach(durable::apply);
+        unflushed.clear();
+    }
+
+    /**
+     * Keeps the unflushed writes up to a random one, which is torn or lost. Some of the later ones may still reach the
+     * device, or only extend the file with zeros.
+     *
+     * @param journalEnd the entries of the journal from this number on are lost
+     */
+    void losePower(Random random, long journalEnd) {
+        int whole = random.nextInt(unflushed.size() + 1);
+        boolean inOrder = random.nextBoolean();
+        for (int i = 0; i < unflushed.size() && unflushed.get(i).journalEnd <= journalEnd; i++) {
+            Change change = unflushed.get(i);
+            if (i < whole || change.bytes == null || !inOrder && random.nextBoolean()) {
+                durable.apply(change);
+            } else if (!inOrder || i == whole) {
+                tear(change, random, !inOrder);
+            }
+        }
+        unflushed.clear();
+        cached.resize(0);
+        cached.write(0, durable.bytes, durable.size);
+        rewrites++;
+    }
+
+    private void tear(Change write, Random random, boolean keepsSize) {
+        int end = (write.position + random.nextInt(write.bytes.length)) / SECTOR_BYTES * SECTOR_BYTES;
+        if (end > write.position) {
+            durable.write(write.position, write.bytes, end - write.position);
+        }
+        if (keepsSize) {
+            durable.resize(Math.max(durable.size, write.position + write.bytes.length));
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.barnabas.storage.log;
+
+/** Damages the inner state of a log, for the mutation tests. */
+public final class LogDefects {
+    private LogDefects() {}
+
+    /** The log forgets all producers, and their open transactions with them. */
+    public static void forgetProducers(UnifiedLog log) {
+        log.state.producers.manager().truncateFullyAndStartAt(log.logEndOffset());
+        log.updateHighWatermark(log.highWatermark());
+    }
+}
