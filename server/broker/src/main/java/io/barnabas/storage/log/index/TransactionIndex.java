@@ -161,11 +161,14 @@ public final class TransactionIndex {
         if (Files.size(file) % AbortedTxn.SIZE != 0) {
             throw new CorruptIndexException("Transaction index " + file + " ends in the middle of an entry");
         }
+        // A power failure can leave entries of zeros. No transaction ends at offset 0.
+        long minOffset = Math.max(1, baseOffset);
         for (AbortedTxn txn : allAbortedTxns()) {
-            if (txn.lastOffset() < baseOffset) {
+            if (txn.lastOffset() < minOffset) {
                 throw new CorruptIndexException("Transaction index " + file + " holds offset " + txn.lastOffset()
-                        + ", less than its base offset " + baseOffset);
+                        + " where at least " + minOffset + " must follow");
             }
+            minOffset = txn.lastOffset() + 1;
         }
     }
 

@@ -1,0 +1,51 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** States of the files that a power failure can leave. The simulation has found them. */
+class PowerFailureTest {
+    private static final Map<String, String> CONFIG = Map.of("segment.bytes", "1000");
+
+    @TempDir
+    Path root;
+
+    private LogFixture fixture;
+
+    @BeforeEach
+    void setUp() {
+        fixture = new LogFixture(root);
+    }
+
+    private void append(UnifiedLog log, int batches) {
+        for (int i = 0; i < batches; i++) {
+            fixture.append(log, 1, 100);
+        }
+    }
+
+    @Test
+    void shouldNotTakeZerosForAnAbortedTransaction() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        append(log, 3);
+        log.flushWithProducers();
+        log.closeHandlers();
+        Files.write(LogFileNames.file(fixture.directory(), 0, LogFileNames.TXN_INDEX), new byte[AbortedTxn.SIZE]);
+
+        // When
+        UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(3, 0, 0, false));
+
+        // Then
+        assertEquals(List.of(), again.abortedTransactions(0, 3));
+    }
+}
