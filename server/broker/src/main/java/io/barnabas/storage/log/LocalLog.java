@@ -25,6 +25,7 @@ final class LocalLog {
 
     private final LogContext context;
     private final LogSegments segments;
+    private final RollMarks marks;
     private volatile Path directory;
     private volatile LogConfig config;
     private volatile LogOffsetMetadata logEndOffset;
@@ -36,7 +37,8 @@ final class LocalLog {
 
     private volatile long flushedBytes;
 
-    LocalLog(LogContext context, Path directory, LogConfig config, LogSegments segments) {
+    LocalLog(LogContext context, Path directory, LogConfig config, LogSegments segments, RollMarks marks) {
+        this.marks = marks;
         this.context = context;
         this.directory = directory;
         this.config = config;
@@ -99,7 +101,8 @@ final class LocalLog {
         return appendedBytes - flushedBytes;
     }
 
-    void updateRecoveryPoint(long offset) {
+    void updateRecoveryPoint(long offset) throws IOException {
+        marks.removeUpTo(directory, offset);
         recoveryPoint = offset;
     }
 
@@ -135,6 +138,9 @@ final class LocalLog {
             active.deleteIfExists();
         } else {
             active.onBecomeInactiveSegment();
+            if (recoveryPoint < logEndOffset.messageOffset()) {
+                marks.add(directory, logEndOffset.messageOffset());
+            }
         }
         LogSegment rolled = LogSegment.create(directory, baseOffset, segmentConfig());
         segments.add(rolled);
@@ -186,6 +192,7 @@ final class LocalLog {
                 .filter(segment -> segment.baseOffset() > offset)
                 .toList();
         removeSegments(gone);
+        marks.removeAbove(directory, offset);
         segments.last().truncateTo(offset);
         updateLogEndOffset(offset);
         return gone;
@@ -193,6 +200,7 @@ final class LocalLog {
 
     /** Deletes everything. The log continues at {@code offset}. Returns the removed segments. */
     List<LogSegment> truncateFullyAndStartAt(long offset) throws IOException {
+        marks.removeAbove(directory, -1);
         List<LogSegment> gone = new ArrayList<>(segments.all());
         LogSegment replaced = segments.floor(offset);
         if (replaced != null && replaced.baseOffset() == offset) {

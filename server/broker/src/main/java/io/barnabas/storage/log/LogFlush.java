@@ -91,7 +91,7 @@ final class LogFlush {
         flush(end);
     }
 
-    private void onFlushed(long offset) {
+    private void onFlushed(long offset) throws IOException {
         log.lock.lock();
         try {
             // A truncation may have come between. The recovery point must not be above the end.

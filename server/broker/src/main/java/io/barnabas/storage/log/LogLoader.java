@@ -46,6 +46,7 @@ final class LogLoader {
     private Set<Long> unindexed;
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
+    private RollMarks marks;
     private LogRecovery recovery;
 
     /**
@@ -88,7 +89,8 @@ final class LogLoader {
         List<String> names = new RecoveryFiles(directory, ident).settle();
         unindexed = loadSegments(names);
         producers = new ProducerState(context, directory, snapshots(names));
-        recovery = new LogRecovery(context, checkpoint, segments, epochs, producers, cancelled);
+        marks = new RollMarks(names);
+        recovery = new LogRecovery(context, checkpoint, segments, marks, epochs, producers, cancelled);
         recovery.begin();
     }
 
@@ -138,7 +140,8 @@ final class LogLoader {
     }
 
     private UnifiedLog assemble(long logStartOffset, long logEndOffset) throws IOException {
-        LocalLog local = new LocalLog(context, directory, config, segments);
+        LocalLog local = new LocalLog(context, directory, config, segments, marks);
+        marks.removeAbove(directory, logEndOffset);
         local.updateLogEndOffset(logEndOffset);
         local.noteUnflushed(recovery.unflushedBytes());
         local.updateRecoveryPoint(

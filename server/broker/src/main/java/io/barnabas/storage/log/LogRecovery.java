@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the end of a log. After a clean shutdown it looks only at the end of the last segment. Otherwise it checks
- * every batch from the recovery point on, and the log ends at the first damaged one. Everything below the recovery
+ * every batch from the recovery point on, and the log ends at the first damaged or lost one. Everything below the recovery
  * point was flushed before and is not read again, even if the point lies inside a segment.
  *
  * <p>A crash may interrupt the recovery at any time. The recovery point stays until the log is flushed, so the next
@@ -29,6 +29,7 @@ final class LogRecovery {
     private final String ident;
     private final LogLoader.Checkpoint checkpoint;
     private final LogSegments segments;
+    private final RollMarks marks;
     private final LeaderEpochFileCache epochs;
     private final ProducerState producers;
     private final BooleanSupplier cancelled;
@@ -42,6 +43,7 @@ final class LogRecovery {
             LogContext context,
             LogLoader.Checkpoint checkpoint,
             LogSegments segments,
+            RollMarks marks,
             LeaderEpochFileCache epochs,
             ProducerState producers,
             BooleanSupplier cancelled) {
@@ -49,6 +51,7 @@ final class LogRecovery {
         this.ident = LogLoader.ident(context);
         this.checkpoint = checkpoint;
         this.segments = segments;
+        this.marks = marks;
         this.epochs = epochs;
         this.producers = producers;
         this.cancelled = cancelled;
@@ -128,14 +131,17 @@ final class LogRecovery {
                         context.topicPartition(),
                         from == null ? "" : " Reading from offset " + from.offset() + " on.");
             }
-            if (recoverSegment(segment, from) > 0) {
+            done++;
+            if (recoverSegment(segment, from) > 0
+                    || done < unflushed.size()
+                            && marks.isAnyBetween(
+                                    endOf(segment), unflushed.get(done).baseOffset())) {
                 long end = endOf(segment);
                 LOG.warn(
                         "{} Corruption found in segment {}, truncating to offset {}", ident, segment.baseOffset(), end);
                 dropSegmentsAbove(segment);
                 return end;
             }
-            done++;
         }
         return endOf(segments.last());
     }

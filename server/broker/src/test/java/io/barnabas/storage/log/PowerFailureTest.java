@@ -48,4 +48,45 @@ class PowerFailureTest {
         // Then
         assertEquals(List.of(), again.abortedTransactions(0, 3));
     }
+
+    /** Three segments with the offsets 0 to 4, 5 to 9, and 10. Returns the file of the first without its last batch. */
+    private byte[] appendThreeSegments(UnifiedLog log) throws IOException {
+        append(log, 4);
+        byte[] shortened = Files.readAllBytes(log.logSegments().get(0).logFile());
+        append(log, 7);
+        assertEquals(3, log.numberOfSegments());
+        return shortened;
+    }
+
+    @Test
+    void shouldEndTheLogWhereARolledSegmentHasLostWholeBatches() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        byte[] shortened = appendThreeSegments(log);
+        log.closeHandlers();
+        Files.write(log.logSegments().get(0).logFile(), shortened);
+
+        // When
+        UnifiedLog again = fixture.loadUnclean(CONFIG);
+
+        // Then
+        assertEquals(4, again.logEndOffset());
+        assertEquals(1, again.numberOfSegments());
+    }
+
+    @Test
+    void shouldKeepAGapThatCompactionHasLeftInAFlushedSegment() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        byte[] shortened = appendThreeSegments(log);
+        log.flush();
+        log.closeHandlers();
+        Files.write(log.logSegments().get(0).logFile(), shortened);
+
+        // When
+        UnifiedLog again = fixture.loadUnclean(CONFIG);
+
+        // Then
+        assertEquals(11, again.logEndOffset());
+    }
 }

@@ -11,6 +11,7 @@ import io.barnabas.storage.compaction.CleaningRun;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.compaction.OffsetMapBuilder;
+import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -88,6 +89,7 @@ final class Cleaning {
         String name = name();
         LOG.info("Cleaner {}: Beginning cleaning of log {}", cleanerId, name);
         LOG.info("Cleaner {}: Building offset map for {}...", cleanerId, name);
+        flushCleanable();
         memory.map().clear();
         buildOffsetMap();
         long end = memory.map().latestOffset() + 1;
@@ -108,6 +110,16 @@ final class Cleaning {
         double utilization = memory.map().utilization();
         memory.map().clear();
         return new Result(end, stats, utilization, mapped - start, time.milliseconds() - start);
+    }
+
+    /** Recovery takes a gap at the end of an unflushed segment for lost records. */
+    private void flushCleanable() {
+        if (log.recoveryPoint() < cleanable.firstUncleanableOffset()) {
+            log.flush();
+        }
+        if (log.recoveryPoint() < cleanable.firstUncleanableOffset()) {
+            throw new ReplacementAbortedException("its segments could not be flushed");
+        }
     }
 
     private void buildOffsetMap() throws IOException {

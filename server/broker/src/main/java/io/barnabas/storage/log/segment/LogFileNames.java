@@ -14,6 +14,9 @@ public final class LogFileNames {
     public static final String TXN_INDEX = ".txnindex";
     public static final String SNAPSHOT = ".snapshot";
 
+    /** An empty file whose offset is the end of a segment that is rolled but not flushed. Apache Kafka ignores it. */
+    public static final String UNFLUSHED = ".unflushed";
+
     /** A file that a later step removes from disk. */
     public static final String DELETED = ".deleted";
 
@@ -71,7 +74,8 @@ public final class LogFileNames {
                 || suffix.equals(INDEX)
                 || suffix.equals(TIME_INDEX)
                 || suffix.equals(TXN_INDEX)
-                || suffix.equals(SNAPSHOT);
+                || suffix.equals(SNAPSHOT)
+                || suffix.equals(UNFLUSHED);
     }
 
     /** {@code topic-partition}. */
