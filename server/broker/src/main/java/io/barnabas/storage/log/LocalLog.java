@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -186,16 +187,21 @@ final class LocalLog {
         segments.removeAll(gone);
     }
 
-    /** Truncates the log to {@code offset}. Returns the removed segments. */
-    List<LogSegment> truncateTo(long offset) throws IOException {
+    /** Removes the segments that begin above {@code offset}, and returns them, newest first. */
+    List<LogSegment> removeSegmentsAbove(long offset) {
         List<LogSegment> gone = segments.all().stream()
                 .filter(segment -> segment.baseOffset() > offset)
+                .sorted(Comparator.comparingLong(LogSegment::baseOffset).reversed())
                 .toList();
         removeSegments(gone);
+        return gone;
+    }
+
+    /** Truncates the log to {@code offset}, which must be in the last segment. */
+    void truncateTo(long offset) throws IOException {
         marks.removeAbove(directory, offset);
         segments.last().truncateTo(offset);
         updateLogEndOffset(offset);
-        return gone;
     }
 
     /** Deletes everything. The log continues at {@code offset}. Returns the removed segments. */

@@ -47,7 +47,8 @@ final class LogTruncation {
                 restartAt(targetOffset);
                 return;
             }
-            deleter.delete(local.truncateTo(targetOffset));
+            deleteSegmentsAbove(targetOffset);
+            local.truncateTo(targetOffset);
             log.epochs.truncateFromEnd(targetOffset);
             if (log.logStartOffset() > targetOffset) {
                 log.offsets.moveLogStartOffset(targetOffset);
@@ -96,6 +97,16 @@ final class LogTruncation {
     private ApiException failed(String what, IOException cause) {
         return log.failed(
                 what, NoSpace.lacksDescriptors(cause) ? new ForceFailedException(cause.toString(), cause) : cause);
+    }
+
+    /** A truncation works from the end backwards, so that a crash leaves no hole in the log. */
+    private void deleteSegmentsAbove(long offset) throws ForceFailedException {
+        try {
+            deleter.delete(local.removeSegmentsAbove(offset));
+        } catch (IOException e) {
+            // Even on a disk that is only full, the segments and their files no longer match.
+            throw new ForceFailedException(e.toString(), e);
+        }
     }
 
     private void restartAt(long newOffset) throws IOException {

@@ -1,7 +1,9 @@
 package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
@@ -9,11 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** States of the files that a power failure can leave. The simulation has found them. */
+/** States of the files that a power failure can leave. */
 class PowerFailureTest {
     private static final Map<String, String> CONFIG = Map.of("segment.bytes", "1000");
 
@@ -88,5 +91,23 @@ class PowerFailureTest {
 
         // Then
         assertEquals(11, again.logEndOffset());
+    }
+
+    @Test
+    void shouldLeaveNoHoleWhenATruncationIsInterrupted() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        appendThreeSegments(log);
+        log.flush();
+        Path obstacle = LogFileNames.file(fixture.directory(), 10, LogFileNames.LOG + LogFileNames.DELETED);
+        Files.createDirectory(obstacle);
+
+        // When
+        assertThrows(ApiException.class, () -> log.truncateTo(2));
+        log.closeHandlers();
+        UnifiedLog again = fixture.loadUnclean(CONFIG);
+
+        // Then
+        assertEquals(LongStream.range(0, again.logEndOffset()).boxed().toList(), LogFixture.offsets(again, 0));
     }
 }
