@@ -75,6 +75,14 @@ final class LogCheckpoints {
             }
         }
 
+        synchronized void lower(TopicPartition tp, long offset) throws IOException {
+            if (of(tp) > offset) {
+                Map<TopicPartition, Long> all = new HashMap<>(written);
+                all.put(tp, offset);
+                write(all);
+            }
+        }
+
         long of(TopicPartition tp) {
             return written.getOrDefault(tp, 0L);
         }
@@ -105,6 +113,11 @@ final class LogCheckpoints {
         recoveryPoints.forget(tp);
         logStartOffsets.forget(tp);
         highWatermarks.forget(tp);
+    }
+
+    /** Writes the log's recovery point if the file has a higher one, below which recovery would trust new records. */
+    void lowerRecoveryPoint(UnifiedLog log) throws IOException {
+        recoveryPoints.lower(log.topicPartition(), log.recoveryPoint());
     }
 
     /** These logs are not loaded yet, so their offsets are unknown. Their old checkpoints stay. */

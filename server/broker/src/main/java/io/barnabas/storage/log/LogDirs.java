@@ -112,6 +112,15 @@ final class LogDirs {
         return found;
     }
 
+    /** A damaged log can end below its checkpointed recovery point. */
+    void onLoaded(UnifiedLog log) {
+        try {
+            checkpoints(log.logDir()).lowerRecoveryPoint(log);
+        } catch (IOException e) {
+            log.logDir().takeOffline("Error while lowering the recovery point of " + log.topicPartition(), e);
+        }
+    }
+
     void unlock() {
         for (LogDir dir : dirs.keySet()) {
             try {

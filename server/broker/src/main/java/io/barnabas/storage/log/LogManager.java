@@ -184,11 +184,12 @@ public final class LogManager implements AutoCloseable {
         @Override
         public void onLoaded(UnifiedLog log) {
             TopicPartition tp = log.topicPartition();
+            dirs.onLoaded(log);
             if (log.logDir().isOffline()) {
                 onFailed(tp);
                 return;
             }
-            log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
+            followTruncations(log);
             dirs.count(log, logs.put(tp, log));
             // The log has missed configuration changes made while it was loading.
             log.updateConfig(configs.of(tp.topic()));
@@ -250,8 +251,13 @@ public final class LogManager implements AutoCloseable {
     private UnifiedLog openNew(LogDir dir, TopicPartition tp, Path directory) throws IOException {
         UnifiedLog log =
                 new LogLoader(context(dir, tp), directory, configs.of(tp.topic()), LogLoader.Checkpoint.NEW).load();
-        log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
+        followTruncations(log);
         return log;
+    }
+
+    private void followTruncations(UnifiedLog log) {
+        log.truncation().setCheckpointer(() -> dirs.checkpoints(log.logDir()).lowerRecoveryPoint(log));
+        log.replacements().setTruncationListener(() -> cleaning.onTruncated(log));
     }
 
     // ---------------------------------------------------------------- logs

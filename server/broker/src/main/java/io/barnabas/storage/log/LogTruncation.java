@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
@@ -19,6 +20,7 @@ final class LogTruncation {
     private final LocalLog local;
     private final SegmentDeleter deleter;
     private final SegmentReplacements replacements;
+    private volatile PlatformFiles.Change checkpointer = () -> {};
     private long lowestOffset = Long.MAX_VALUE;
 
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
@@ -26,6 +28,11 @@ final class LogTruncation {
         this.local = log.local;
         this.deleter = deleter;
         this.replacements = replacements;
+    }
+
+    /** Sets the action that writes the log's recovery point to the checkpoint file, after it was lowered. */
+    void setCheckpointer(PlatformFiles.Change action) {
+        checkpointer = action;
     }
 
     /** See {@link UnifiedLog#truncateTo}. */
@@ -42,6 +49,7 @@ final class LogTruncation {
                 return;
             }
             throwIfShortOfDescriptors();
+            lowerRecoveryPoint(targetOffset);
             LOG.info("{} Truncating to offset {}", local.logIdent(), targetOffset);
             if (local.segments().first().baseOffset() > targetOffset) {
                 restartAt(targetOffset);
@@ -66,6 +74,7 @@ final class LogTruncation {
         log.lock.lock();
         try {
             throwIfShortOfDescriptors();
+            lowerRecoveryPoint(newOffset);
             LOG.info("{} Truncate and start at offset {}", local.logIdent(), newOffset);
             restartAt(newOffset);
         } catch (IOException e) {
@@ -85,6 +94,12 @@ final class LogTruncation {
         } finally {
             log.lock.unlock();
         }
+    }
+
+    /** Comes first, so that recovery checks everything that a crash may leave half done. */
+    private void lowerRecoveryPoint(long offset) throws IOException {
+        local.updateRecoveryPoint(Math.min(local.recoveryPoint(), offset));
+        checkpointer.run();
     }
 
     private void throwIfShortOfDescriptors() {

@@ -474,6 +474,10 @@ public final class UnifiedLog implements PartitionLog {
         lifecycle.closeHandlers();
     }
 
+    LogTruncation truncation() {
+        return truncation;
+    }
+
     /** Renames and deletes the log. */
     LogLifecycle lifecycle() {
         return lifecycle;

@@ -335,4 +335,37 @@ class LogManagerTest {
         assertEquals("0\n1\na.b-c 3 30\n", Files.readString(root.resolve("recovery-point-offset-checkpoint")));
         manager.close();
     }
+
+    @Test
+    void shouldCheckpointTheRecoveryPointThatATruncationHasLowered() throws IOException {
+        try (LogManager manager = started()) {
+            // Given
+            UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
+            append(log, 30);
+            log.flush();
+            manager.checkpointLogRecoveryOffsets();
+
+            // When
+            log.truncateTo(12);
+
+            // Then
+            assertEquals("0\n1\na.b-c 3 12\n", Files.readString(root.resolve("recovery-point-offset-checkpoint")));
+        }
+    }
+
+    @Test
+    void shouldCheckpointTheRecoveryPointOfALogThatEndsBelowIt() throws IOException {
+        // Given
+        try (LogManager before = started()) {
+            append(before.getOrCreateLog(TP, Optional.empty()), 12);
+        }
+        Path checkpoint = root.resolve("recovery-point-offset-checkpoint");
+        Files.writeString(checkpoint, "0\n1\na.b-c 3 30\n");
+
+        // When
+        try (LogManager manager = started()) {
+            // Then
+            assertEquals("0\n1\na.b-c 3 12\n", Files.readString(checkpoint));
+        }
+    }
 }
