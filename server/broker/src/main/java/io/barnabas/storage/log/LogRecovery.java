@@ -161,7 +161,7 @@ final class LogRecovery {
                     e.getMessage());
             return recoverSegment(segment, null);
         }
-        int truncated = producers.recover(segment, from, this::onBatch);
+        int truncated = producers.recover(segment, from, checkpoint.recoveryPoint(), this::onBatch);
         if (segment != segments.last()) {
             // The recovery of the next segment, or the next start, begins with this producer state.
             producers.snapshots().take(producers.manager(), false);

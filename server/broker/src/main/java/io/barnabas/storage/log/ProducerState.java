@@ -97,17 +97,30 @@ final class ProducerState {
         manager.updateMapEndOffset(endOffset);
     }
 
-    /** Recovers {@code segment}, taking note of every batch that is kept; returns the bytes cut off. */
-    int recover(LogSegment segment, TrustedPart.End trusted, Consumer<RecordBatch> onBatch) throws IOException {
+    /**
+     * Recovers {@code segment}, taking note of every batch that is kept; returns the bytes cut off.
+     *
+     * @param flushedEnd the aborted transactions below this offset stay in their file. If they were written again, they
+     *     would be unflushed, and the next recovery would trust them all the same
+     */
+    int recover(LogSegment segment, TrustedPart.End trusted, long flushedEnd, Consumer<RecordBatch> onBatch)
+            throws IOException {
+        long lastIndexed = segment.txnIndex().keepAscending(segment.baseOffset(), flushedEnd);
         try {
-            return new SegmentScan(segment).recover(trusted, batch -> {
+            int truncated = new SegmentScan(segment).recover(trusted, batch -> {
                 onBatch.accept(batch);
                 try {
-                    replay(batch, segment);
+                    if (batch.lastOffset() <= lastIndexed) {
+                        replayIndexed(batch);
+                    } else {
+                        replay(batch, segment);
+                    }
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             });
+            segment.txnIndex().truncateTo(manager.mapEndOffset());
+            return truncated;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -109,5 +113,27 @@ class PowerFailureTest {
 
         // Then
         assertEquals(LongStream.range(0, again.logEndOffset()).boxed().toList(), LogFixture.offsets(again, 0));
+    }
+
+    @Test
+    void shouldNotWriteFlushedAbortedTransactionsAgain() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        log.appendAsFollower(LogFixture.producer(7, 0, true, 1, fixture.now));
+        log.appendAsFollower(MemoryRecords.withEndTransactionMarker(
+                1, fixture.now, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0)));
+        log.flush();
+        log.closeHandlers();
+        Path index = LogFileNames.file(fixture.directory(), 0, LogFileNames.TXN_INDEX);
+        Files.setLastModifiedTime(index, FileTime.fromMillis(0));
+        // Without it, the segment is read from its start.
+        Files.delete(LogFileNames.file(fixture.directory(), 0, LogFileNames.TIME_INDEX));
+
+        // When
+        UnifiedLog again = fixture.load(CONFIG, new LogLoader.Checkpoint(2, 0, 0, false));
+
+        // Then
+        assertEquals(1, again.abortedTransactions(0, 2).size());
+        assertEquals(FileTime.fromMillis(0), Files.getLastModifiedTime(index));
     }
 }

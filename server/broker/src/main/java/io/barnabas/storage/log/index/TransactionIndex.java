@@ -139,15 +139,33 @@ public final class TransactionIndex {
             }
             keep++;
         }
+        keepFirst(keep);
+    }
+
+    private void keepFirst(int keep) throws IOException {
         int written = entries();
         unwritten = keep <= written ? List.of() : unwritten.subList(0, keep - written);
         resize(Math.min(keep, written));
     }
 
-    /** Drops everything. */
-    public void reset() throws IOException {
-        unwritten = List.of();
-        resize(0);
+    /**
+     * Keeps the entries at the start that are in order and have their marker below {@code endOffset}. The rest may be
+     * damaged.
+     *
+     * @return the offset of the last marker that is kept, -1 if there is none
+     */
+    public long keepAscending(long baseOffset, long endOffset) throws IOException {
+        int keep = 0;
+        long last = -1;
+        for (AbortedTxn txn : allAbortedTxns()) {
+            if (txn.lastOffset() <= Math.max(last, Math.max(0, baseOffset - 1)) || txn.lastOffset() >= endOffset) {
+                break;
+            }
+            last = txn.lastOffset();
+            keep++;
+        }
+        keepFirst(keep);
+        return last;
     }
 
     /**
@@ -213,13 +231,14 @@ public final class TransactionIndex {
     }
 
     private void resize(int count) throws IOException {
-        if (count == entries()) {
+        // The file may end in the middle of an entry.
+        if ((Files.exists(file) ? Files.size(file) : 0) == (long) count * AbortedTxn.SIZE) {
             return;
         }
         entries = count;
         if (count == 0) {
             PlatformFiles.deleteIfExists(file);
-            synced = true;
+            synced = unwritten.isEmpty();
         } else {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.truncate((long) count * AbortedTxn.SIZE);

@@ -465,11 +465,10 @@ public final class LogSegment {
         maxTimestampSoFar = max;
     }
 
-    /** Forgets what the indexes hold, before they are built again. */
+    /** Forgets what the offset index and the time index hold, before they are built again. */
     void resetIndexes() throws IOException {
         offsetIndex.truncate();
         timeIndex.truncate();
-        txnIndex.reset();
         maxTimestampSoFar = TimeIndexEntry.UNKNOWN;
         rollingBasedTimestamp = -1L;
         bytesSinceLastIndexEntry = 0;

@@ -21,7 +21,7 @@ public final class SegmentScan {
     }
 
     /**
-     * Checks every batch from the start, rebuilds the indexes, and truncates the file after the last valid batch.
+     * Checks every batch from the start, rebuilds the sparse indexes, and truncates the file after the last valid batch.
      * Damage is not an exception: the segment ends there.
      *
      * @param trusted the part at the start that is neither read nor indexed again; null for none
