@@ -3,10 +3,13 @@ package io.barnabas.storage.log;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,17 +31,19 @@ final class LostEpochs {
         if (epochs.latestEpoch().isPresent()) {
             return;
         }
+        List<EpochEntry> found = new ArrayList<>();
         for (LogSegment segment : segments.all()) {
-            restore(segment, recoveryPoint, epochs);
+            find(segment, recoveryPoint, found);
         }
-        if (epochs.latestEpoch().isPresent()) {
-            LOG.warn("{} The leader epochs were lost. Restored them from the log: {}", ident, epochs.epochEntries());
+        if (!found.isEmpty()) {
+            // With one write: after a crash, a file with only some of them would not be restored again.
+            epochs.restore(found);
+            LOG.warn("{} The leader epochs were lost. Restored them from the log: {}", ident, found);
         }
     }
 
     /** Damaged data ends the search. Readers of the log will report it. */
-    private static void restore(LogSegment segment, long recoveryPoint, LeaderEpochFileCache epochs)
-            throws IOException {
+    private static void find(LogSegment segment, long recoveryPoint, List<EpochEntry> found) throws IOException {
         FileBatchCursor batches = segment.batches(0);
         long next = segment.baseOffset();
         try {
@@ -49,8 +54,10 @@ final class LostEpochs {
                 if (!follows || header.lastOffset() >= recoveryPoint || header.partitionLeaderEpoch() < 0) {
                     return;
                 }
-                if (header.partitionLeaderEpoch() > epochs.latestEpoch().orElse(-1)) {
-                    epochs.assign(header.partitionLeaderEpoch(), header.baseOffset());
+                if (found.isEmpty()
+                        || header.partitionLeaderEpoch()
+                                > found.get(found.size() - 1).epoch()) {
+                    found.add(new EpochEntry(header.partitionLeaderEpoch(), header.baseOffset()));
                 }
                 next = header.nextOffset();
             }

@@ -7,12 +7,15 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
+import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -135,5 +138,37 @@ class PowerFailureTest {
         // Then
         assertEquals(1, again.abortedTransactions(0, 2).size());
         assertEquals(FileTime.fromMillis(0), Files.getLastModifiedTime(index));
+    }
+
+    @Test
+    void shouldRestoreLostLeaderEpochsWithOneWrite() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        log.appendAsLeader(fixture.batch(1, 10), 1);
+        log.appendAsLeader(fixture.batch(1, 10), 2);
+        List<Integer> written = new ArrayList<>();
+        LeaderEpochCheckpoint empty = new LeaderEpochCheckpoint() {
+            @Override
+            public List<Line> read() {
+                return List.of();
+            }
+
+            @Override
+            public void write(List<Line> entries) {
+                written.add(entries.size());
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void updateParent(Path partitionDirectory) {}
+        };
+
+        // When
+        LostEpochs.restore(log.state.local.segments(), 2, new LeaderEpochFileCache(LogFixture.TP, empty), "");
+
+        // Then
+        assertEquals(List.of(2), written);
     }
 }

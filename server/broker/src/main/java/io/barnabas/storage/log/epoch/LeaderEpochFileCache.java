@@ -163,6 +163,11 @@ public final class LeaderEpochFileCache {
         epochs = List.copyOf(next);
     }
 
+    /** Replaces all epochs with these, which must be ascending. */
+    public synchronized void restore(List<EpochEntry> entries) throws IOException {
+        replace(entries);
+    }
+
     /** Drops all epochs. */
     public synchronized void clearAndFlush() throws IOException {
         replace(List.of());
