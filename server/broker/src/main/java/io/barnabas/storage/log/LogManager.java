@@ -308,7 +308,12 @@ public final class LogManager implements AutoCloseable {
             log = create(tp);
             dirs.count(log, logs.put(tp, log));
         }
-        topicId.ifPresent(log::assignTopicId);
+        try {
+            topicId.ifPresent(log::assignTopicId);
+        } catch (DiskFullException e) {
+            refusedLogs = true;
+            throw e;
+        }
         return log;
     }
 

@@ -1,0 +1,63 @@
+package io.barnabas.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.simulation.files.SimFileSystem;
+import io.barnabas.simulation.files.SimVolume;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.SimExecutor;
+import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.DiskFullException;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogManagerSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** Tests the log manager on a volume without one free byte, which a real volume needs privileges for. */
+class FullVolumeTest {
+    private static final TopicPartition TP = new TopicPartition("orders", 0);
+
+    private final EventQueue queue = new EventQueue(new Random(1));
+    private final Time time = new SimTime(queue, 0, 0);
+    private final SimVolume volume = new SimVolume(time);
+    private final Path directory = new SimFileSystem(volume).getPath("/data");
+
+    private LogManager started() throws IOException {
+        LogManager manager = new LogManager(
+                LogManagerSettings.defaults(List.of(directory)),
+                LogConfig.of(Map.of("segment.index.bytes", "120")),
+                new SimExecutor(queue, null, "log-scheduler"),
+                time);
+        manager.startup(topic -> Map.of());
+        return manager;
+    }
+
+    @Test
+    void shouldReportRoomAfterATopicIdDidNotFit() throws IOException {
+        // Given
+        LogManager manager = started();
+        AtomicInteger reports = new AtomicInteger();
+        manager.setRoomListener(reports::incrementAndGet);
+        manager.getOrCreateLog(TP, Optional.empty());
+        volume.fill(0);
+        assertThrows(DiskFullException.class, () -> manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2))));
+
+        // When
+        volume.makeRoom();
+        manager.lookForRoom();
+
+        // Then
+        assertEquals(1, reports.get());
+    }
+}
