@@ -16,6 +16,7 @@ import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,5 +60,18 @@ class FullVolumeTest {
 
         // Then
         assertEquals(1, reports.get());
+    }
+
+    @Test
+    void shouldNotUseADirectoryWhoseLogsItHasNotFound() throws IOException {
+        // Given
+        try (LogManager before = started()) {
+            before.getOrCreateLog(TP, Optional.empty());
+        }
+        Files.delete(directory.resolve("cleaner-offset-checkpoint"));
+        volume.fill(0);
+
+        // When, Then
+        assertThrows(IOException.class, this::started);
     }
 }

@@ -87,7 +87,8 @@ final class LogDirs {
 
     /** @throws IOException the failure, when it leaves no directory to serve from */
     void failAtStart(LogDir dir, IOException failure) throws IOException {
-        dir.failed("Failed to create or validate data directory", failure);
+        // Also if it is only full: its lock is not taken, or its logs are not known.
+        dir.takeOffline("Failed to create or validate data directory", failure);
         if (areAllOffline() || NoSpace.lacksDescriptors(failure)) {
             throw failure;
         }
