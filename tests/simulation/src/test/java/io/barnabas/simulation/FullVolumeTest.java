@@ -15,6 +15,7 @@ import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,5 +74,23 @@ class FullVolumeTest {
 
         // When, Then
         assertThrows(IOException.class, this::started);
+    }
+
+    @Test
+    void shouldLoadTheOtherLogsIfAnEmptyOneDoesNotFit() throws IOException {
+        // Given
+        try (LogManager before = started()) {
+            before.getOrCreateLog(TP, Optional.empty());
+        }
+        Files.createDirectory(directory.resolve("a-0"));
+        volume.fill(0);
+
+        // When
+        LogManager manager = started();
+
+        // Then
+        assertEquals(
+                List.of(TP),
+                manager.allLogs().stream().map(UnifiedLog::topicPartition).toList());
     }
 }

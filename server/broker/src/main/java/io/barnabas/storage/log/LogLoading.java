@@ -3,7 +3,11 @@ package io.barnabas.storage.log;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -235,6 +239,15 @@ final class LogLoading {
             report(job, log, time.milliseconds() - start, here.settled.incrementAndGet());
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
+        } catch (IOException e) {
+            // A log whose creation was interrupted has no segment. If there is no room for one, it is created later.
+            Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(tp));
+            if (!NoSpace.isIn(e) || !LogLoader.list(directory).isEmpty()) {
+                throw e;
+            }
+            PlatformFiles.deleteIfExists(directory);
+            settle(job);
+            listener.onSettled(tp);
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "Could not load the log of {} in {}. Continuing with the other logs",
