@@ -159,7 +159,7 @@ public final class LeaderEpochFileCache {
         List<EpochEntry> next = new ArrayList<>(epochs);
         next.removeIf(entry -> entry.startOffset() >= endOffset);
         boolean cut = next.size() < epochs.size();
-        stale = raiseStart(next, startOffset) || cut;
+        stale |= raiseStart(next, startOffset) || cut;
         epochs = List.copyOf(next);
     }
 

@@ -3,11 +3,14 @@ package io.barnabas.storage.log.epoch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,5 +81,41 @@ class LeaderEpochFileCacheTest {
         // Then
         assertEquals(List.of(new EpochEntry(2, 12L)), cache.epochEntries());
         assertEquals(List.of(new EpochEntry(2, 12L)), open().epochEntries());
+    }
+
+    @Test
+    void shouldWriteAnEpochLaterThatFoundNoRoomDuringTheRecovery() throws IOException {
+        // Given
+        AtomicBoolean full = new AtomicBoolean(true);
+        List<LeaderEpochCheckpoint.Line> file = new ArrayList<>();
+        cache = new LeaderEpochFileCache(new TopicPartition("t", 0), new LeaderEpochCheckpoint() {
+            @Override
+            public List<Line> read() {
+                return file;
+            }
+
+            @Override
+            public void write(List<Line> entries) throws IOException {
+                if (full.get()) {
+                    throw new IOException("No space left on device");
+                }
+                file.addAll(entries);
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void updateParent(Path partitionDirectory) {}
+        });
+        cache.assign(1, 0L);
+        cache.onLoaded(0L, 10L);
+
+        // When
+        full.set(false);
+        cache.flush();
+
+        // Then
+        assertEquals(List.of(new LeaderEpochCheckpoint.Line(1, 0L)), file);
     }
 }
