@@ -6,6 +6,7 @@ import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.disk.SimDiskThreads;
+import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimNetwork;
@@ -21,6 +22,7 @@ final class Faults {
     private final EventQueue queue;
     private final SimNetwork network;
     private final LateRequests lateRequests;
+    private final DiskFaults diskFaults;
     private final Random random;
     private final List<SimBroker> brokers;
     private final List<Integer> nodes = new ArrayList<>();
@@ -40,6 +42,7 @@ final class Faults {
         this.queue = cluster.queue();
         this.network = cluster.network();
         this.lateRequests = new LateRequests(network);
+        this.diskFaults = new DiskFaults(queue);
         this.random = queue.random();
         this.brokers = cluster.brokers();
         this.paceMs = paceMs;
@@ -76,7 +79,7 @@ final class Faults {
 
     private void strike() {
         SimBroker broker = brokers.get(random.nextInt(brokers.size()));
-        switch (random.nextInt(19)) {
+        switch (random.nextInt(22)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -93,6 +96,8 @@ final class Faults {
             case 15 -> breakAppends(broker);
             case 16 -> slowDisk(broker);
             case 17 -> ApacheController.takeOver(cluster.zooKeeper().server(), queue);
+            case 18 -> diskFaults.fill(broker, soon());
+            case 19, 20 -> diskFaults.interrupt(broker, powerFails ? this::losePower : this::kill);
             default -> other(broker);
         }
     }
@@ -107,7 +112,7 @@ final class Faults {
             }
             case 3 -> depose();
             case 4 -> stop(broker);
-            default -> failDirectory(broker);
+            default -> diskFaults.fail(broker, soon());
         }
     }
 
@@ -257,21 +262,6 @@ final class Faults {
         }
     }
 
-    private void failDirectory(SimBroker broker) {
-        if (broker.isServing()) {
-            int directory = random.nextInt(2);
-            queue.note("directory " + directory + " of " + broker.process() + " is going to fail");
-            broker.disk().volumes().get(directory).failAfter(random.nextInt(60));
-            SimProcess process = broker.process();
-            queue.afterMs(soon(), "a new process on a mended disk", () -> {
-                if (process.isAlive()) {
-                    broker.kill();
-                }
-                broker.start();
-            });
-        }
-    }
-
     /** Stops injecting faults and repairs the existing ones. */
     void stop() {
         stopped = true;
@@ -287,10 +277,11 @@ final class Faults {
         }
         for (SimBroker broker : brokers) {
             broker.disk().breakAppends(0);
+            broker.disk().volumes().forEach(SimVolume::makeRoom);
             if (broker.isAlive() && broker.process().isPaused()) {
                 broker.process().resume(queue);
             }
-            if (broker.isAlive() && broker.disk().isFailing()) {
+            if (broker.isAlive() && broker.needsRepair()) {
                 broker.kill();
             }
             broker.start();

@@ -10,6 +10,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
@@ -28,6 +29,7 @@ import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.LogDefects;
 import io.barnabas.storage.log.PartitionLog;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +166,8 @@ class MutationsTest {
                         && index < files.batches().size()) {
                     StoredBatch batch = files.batches().get(index);
                     byte[] rotten = batch.bytes().clone();
-                    rotten[rotten.length - 2] ^= 1;
+                    RecordBatch view = new RecordBatch(ByteBuffer.wrap(rotten), 0);
+                    view.setProducerState(view.producerId(), view.producerEpoch(), view.baseSequence() + 1);
                     Mutations.replace(log, batch, rotten);
                 }
                 log.updateHighWatermark(offset);

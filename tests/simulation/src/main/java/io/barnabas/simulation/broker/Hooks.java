@@ -5,6 +5,8 @@ import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.storage.log.PartitionLog;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -23,6 +25,9 @@ public interface Hooks {
     default PartitionLog log(int brokerId, WatchedLog log) {
         return log;
     }
+
+    /** A broker is about to load the logs of a directory. */
+    default void beforeRecovery(Path logDirectory) throws IOException {}
 
     /** The cleaner is about to look at a log of a compacted topic. */
     default void beforeCleaning(WatchedLog log) {}

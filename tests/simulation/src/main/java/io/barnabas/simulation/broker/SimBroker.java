@@ -39,6 +39,7 @@ import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,9 +180,13 @@ public final class SimBroker {
         }
         process = new SimProcess("broker " + id + "." + ++lives, id);
         serving = false;
-        disk.repair();
+        disk.beforeStart();
         storage = new SimStorage(queue, process, config, disk.paths(), time, this::uuid);
         try {
+            storage.manager().lockLogDirs();
+            for (Path directory : disk.paths()) {
+                hooks.beforeRecovery(directory);
+            }
             storage.start();
         } catch (IOException e) {
             startAgainLater("could not open its log directories: " + e.getMessage());
@@ -342,6 +347,11 @@ public final class SimBroker {
         process.end();
         storage.manager().checkpointHighWatermarks();
         storage.manager().shutdown(coordination.brokerEpoch());
+    }
+
+    /** Whether a log directory is offline, or is going to fail. Only a restart mends it. */
+    public boolean needsRepair() {
+        return disk.isFailing() || storage.hasOfflineDirectory();
     }
 
     /** Lets the log cleaner compact the dirtiest log, if one is due. */

@@ -12,6 +12,7 @@ import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogEnvironment;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
@@ -47,6 +48,8 @@ final class SimStorage {
                 process,
                 "log-scheduler",
                 thrown -> thrown instanceof ApiException known && known.error() == Errors.KAFKA_STORAGE_ERROR);
+        // Rolled segments stay unflushed for a while.
+        scheduler.beBusy(queue.random().nextInt(1_000));
         LogManagerSettings settings = LogSettings.of(config, paths);
         LogEnvironment environment =
                 new LogEnvironment((name, threads) -> pool(name), FileDescriptors.unlimited(), ids);
@@ -70,11 +73,14 @@ final class SimStorage {
         manager.useCleaning(cleaner);
     }
 
+    boolean hasOfflineDirectory() {
+        return manager.logDirs().stream().anyMatch(LogDir::isOffline);
+    }
+
     /** Compacts the dirtiest log, if one is due. */
     void cleanOnce() {
         cleaner.cleanOnce();
-        if (!cleaner.uncleanablePartitions().isEmpty()
-                && manager.logDirs().stream().noneMatch(dir -> dir.isOffline())) {
+        if (!cleaner.uncleanablePartitions().isEmpty() && !hasOfflineDirectory()) {
             throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());
         }
     }

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.files.SimVolume;
+import io.barnabas.storage.log.UnifiedLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -30,7 +31,10 @@ public final class LogFiles {
     /** The first offset that a power failure has lost or damaged. It counts until the log is open again. */
     private long lostFrom = Long.MAX_VALUE;
 
-    /** The batches of one file. Only appended bytes are parsed again. */
+    private boolean hasLoss;
+    private long intactEnd;
+
+    /** The batches of one file, up to the first damaged one. Only appended bytes are parsed again. */
     private static final class Segment {
         private final List<StoredBatch> batches = new ArrayList<>();
         private int rewrites;
@@ -49,7 +53,11 @@ public final class LogFiles {
                         || length > file.size() - position - RecordBatch.LOG_OVERHEAD) {
                     return;
                 }
-                batches.add(StoredBatch.of(new RecordBatch(content, position)));
+                RecordBatch batch = new RecordBatch(content, position);
+                if (!batch.isValid()) {
+                    return;
+                }
+                batches.add(StoredBatch.of(batch));
                 position += RecordBatch.LOG_OVERHEAD + length;
             }
         }
@@ -61,32 +69,40 @@ public final class LogFiles {
         this.volumes = volumes;
     }
 
-    /** A broker has recovered or created the log. From now on the files count as they are. */
-    void onOpened(String logDirectory) {
-        volume = volumes.get(logDirectory);
-        path = logDirectory + "/" + topicPartition;
+    /**
+     * A broker has recovered or created the log. From now on the files count as they are.
+     *
+     * @return what is wrong with the log, or null
+     */
+    String onOpened(UnifiedLog log) {
+        long lostOffset = hasLoss ? lostFrom : Long.MAX_VALUE;
+        volume = volumes.get(log.logDir().path().toString());
+        path = log.directory().toString();
         lostFrom = Long.MAX_VALUE;
+        hasLoss = false;
         seenChanges = -1;
+        return RecoveryCheck.whatIsWrong(log, this, intactEnd, lostOffset);
+    }
+
+    /** A process is about to recover the log. */
+    void beforeRecovery() {
+        intactEnd = endOffset();
     }
 
     /** @param before the batches before the power failure */
     void onPowerLoss(List<StoredBatch> before) {
+        // Batches whose truncation was undone are not a part of the log that anybody relies on.
+        long end = before.isEmpty() ? 0 : before.get(before.size() - 1).lastOffset() + 1;
         for (StoredBatch batch : before) {
             int index = indexOf(batch.baseOffset());
-            if (index == batches.size() || !isIntact(batches.get(index), batch)) {
-                lostFrom = batch.baseOffset();
-                seenChanges = -1;
-                return;
+            if (index == batches.size() || !batch.isSameOrCompacted(batches.get(index))) {
+                end = batch.baseOffset();
+                hasLoss = true;
+                break;
             }
         }
-        // Batches whose truncation was undone are not a part of the log that anybody relies on.
-        lostFrom = before.isEmpty() ? 0 : before.get(before.size() - 1).lastOffset() + 1;
+        lostFrom = end;
         seenChanges = -1;
-    }
-
-    /** The power failure may have undone a compaction. */
-    private static boolean isIntact(StoredBatch now, StoredBatch before) {
-        return now.isSame(before) || now.view().isValid() && before.isSameOrCompacted(now);
     }
 
     public TopicPartition topicPartition() {

@@ -8,7 +8,6 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.simulation.files.SimFileSystem;
 import io.barnabas.simulation.files.SimVolume;
-import io.barnabas.storage.log.UnifiedLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,10 +52,8 @@ public final class SimDisk implements RegistrationMemory {
         return logs.get(partition);
     }
 
-    LogFiles onOpened(UnifiedLog log) {
-        LogFiles files = logs.computeIfAbsent(log.topicPartition(), partition -> new LogFiles(partition, volumes));
-        files.onOpened(log.logDir().path().toString());
-        return files;
+    LogFiles logOrNew(TopicPartition partition) {
+        return logs.computeIfAbsent(partition, key -> new LogFiles(key, volumes));
     }
 
     void onDeleted(TopicPartition partition) {
@@ -68,8 +65,9 @@ public final class SimDisk implements RegistrationMemory {
         return volumes.values().stream().anyMatch(SimVolume::isFailing);
     }
 
-    /** Makes all failed volumes work again, with their data intact. */
-    public void repair() {
+    /** A process is about to start. All failed volumes work again, with their data intact. */
+    public void beforeStart() {
+        logs.values().forEach(LogFiles::beforeRecovery);
         volumes.values().forEach(SimVolume::repair);
     }
 

@@ -69,7 +69,7 @@ public final class SimLogs extends LogManagerLogs {
         UnifiedLog real = (UnifiedLog) super.getOrCreate(topicPartition, topicId, isNew);
         WatchedLog log = open.get(topicPartition);
         if (log == null) {
-            log = new WatchedLog(real, disk.onOpened(real), disk, threads);
+            log = new WatchedLog(real, disk.logOrNew(topicPartition), disk, threads);
             open.put(topicPartition, log);
             wrapped.put(topicPartition, wrapper.apply(log));
         }

@@ -14,6 +14,7 @@ public final class WatchedLog extends ForwardingLog {
     private final LogFiles files;
     private final SimDisk disk;
     private final SimDiskThreads threads;
+    private final String recoveryDefect;
     private int truncations;
 
     WatchedLog(UnifiedLog real, LogFiles files, SimDisk disk, SimDiskThreads threads) {
@@ -22,6 +23,7 @@ public final class WatchedLog extends ForwardingLog {
         this.files = files;
         this.disk = disk;
         this.threads = threads;
+        this.recoveryDefect = files.onOpened(real);
     }
 
     public UnifiedLog real() {
@@ -30,6 +32,11 @@ public final class WatchedLog extends ForwardingLog {
 
     public LogFiles files() {
         return files;
+    }
+
+    /** Describes what was wrong with the log when the broker got it. Null if nothing was. */
+    public String recoveryDefect() {
+        return recoveryDefect;
     }
 
     /** Counts truncations. Readers that have cached records must read again. */

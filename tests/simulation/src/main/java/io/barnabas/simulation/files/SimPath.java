@@ -8,7 +8,7 @@ import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 
-/** A path with slashes, the same on every operating system. It has no trailing slash and no dots as names. */
+/** A path with slashes, the same on every operating system. It has no dots as names. */
 record SimPath(FileSystem fileSystem, String text) implements Path {
     @Override
     public FileSystem getFileSystem() {
@@ -28,18 +28,18 @@ record SimPath(FileSystem fileSystem, String text) implements Path {
     @Override
     public Path getParent() {
         int slash = text.lastIndexOf('/');
-        return slash <= 0 ? null : new SimPath(fileSystem, text.substring(0, slash));
+        return slash < 0 || text.equals("/") ? null : new SimPath(fileSystem, text.substring(0, Math.max(1, slash)));
     }
 
     @Override
     public Path resolve(Path other) {
-        return other.isAbsolute() ? other : new SimPath(fileSystem, text + "/" + other);
+        return other.isAbsolute() ? other : new SimPath(fileSystem, (text.equals("/") ? "" : text) + "/" + other);
     }
 
     /** Only for a path below this one. */
     @Override
     public Path relativize(Path other) {
-        return new SimPath(fileSystem, other.toString().substring(text.length() + 1));
+        return new SimPath(fileSystem, other.toString().substring(text.equals("/") ? 1 : text.length() + 1));
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class SimVolume extends FileStore {
     private long changes;
     private long usableBytes = TOTAL_BYTES;
     private int operationsUntilFailure = -1;
+    private Runnable failureListener;
 
     /** A missing file is common, and a stack trace is slow. */
     private static final class Missing extends NoSuchFileException {
@@ -84,9 +85,15 @@ public final class SimVolume extends FileStore {
         usableBytes = TOTAL_BYTES;
     }
 
-    /** The device fails after this many more changes and fsyncs. From then on nothing can be read or changed. */
-    public void failAfter(int operations) {
-        if (!isFailed()) {
+    /**
+     * The device fails after this many more changes and fsyncs. If the last one is a write, it is torn. From then on
+     * nothing can be read or changed.
+     *
+     * @param listener runs at the start of the last operation
+     */
+    public void failAfter(int operations, Runnable listener) {
+        if (!isFailing()) {
+            failureListener = listener;
             operationsUntilFailure = operations;
         }
     }
@@ -222,8 +229,8 @@ public final class SimVolume extends FileStore {
 
     private void beginOperation() throws IOException {
         throwIfFailed();
-        if (operationsUntilFailure > 0) {
-            operationsUntilFailure--;
+        if (operationsUntilFailure > 0 && --operationsUntilFailure == 0) {
+            failureListener.run();
         }
     }
 

@@ -106,6 +106,12 @@ public final class Checker {
         if (log == null || log.files().topicId().equals(Uuid.ZERO_UUID)) {
             return;
         }
+        if (log.recoveryDefect() != null) {
+            throw new InvariantViolation(
+                    "RecoveryIsExact",
+                    "broker " + broker.id() + " has loaded " + partition.topicPartition() + ": "
+                            + log.recoveryDefect());
+        }
         Seen last = seen.computeIfAbsent(partition, p -> new Seen());
         PartitionState state = partition.state();
         long highWatermark = log.highWatermark();

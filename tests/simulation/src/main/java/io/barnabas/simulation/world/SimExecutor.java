@@ -21,6 +21,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     private final SimProcess process;
     private final String name;
     private final Predicate<RuntimeException> isExpected;
+    private int maxDelayNs = MAX_DELAY_NS;
     private long lastNs;
     private int queued;
     private boolean shutdown;
@@ -42,12 +43,17 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         if (shutdown) {
             throw new RejectedExecutionException(process + "'s " + name + " has ended");
         }
-        lastNs = Math.max(lastNs + 1, queue.nowNs() + queue.random().nextInt(MAX_DELAY_NS));
+        lastNs = Math.max(lastNs + 1, queue.nowNs() + queue.random().nextInt(maxDelayNs));
         queued++;
         queue.at(process, lastNs, name, () -> {
             queued--;
             run(task);
         });
+    }
+
+    /** Lets each task wait up to this time, at most 2,000 ms, as if the thread had other work. */
+    public void beBusy(int maxDelayMs) {
+        maxDelayNs = MAX_DELAY_NS + maxDelayMs * 1_000_000;
     }
 
     /** Whether no task waits, apart from timers. */

@@ -1,0 +1,79 @@
+package io.barnabas.simulation.disk;
+
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.UnifiedLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Compares a log that has just been loaded with its files. It does not depend on replication, which often repairs or
+ * hides a wrong recovery.
+ */
+final class RecoveryCheck {
+    private RecoveryCheck() {}
+
+    /**
+     * Describes what is wrong, or returns null.
+     *
+     * @param intactEnd the end of the intact batches before the recovery
+     * @param lostOffset the first offset that a power failure has lost, {@link Long#MAX_VALUE} if there is none
+     */
+    static String whatIsWrong(UnifiedLog log, LogFiles files, long intactEnd, long lostOffset) {
+        List<StoredBatch> batches = files.batches();
+        long end = log.logEndOffset();
+        if (end < intactEnd || end != files.endOffset()) {
+            return "it ends at " + end + ", but its batches end at " + files.endOffset() + " and were intact below "
+                    + intactEnd;
+        }
+        // Older batches may be there instead, if the power failure has also undone a truncation.
+        if (end > lostOffset && batches.get(files.indexOf(lostOffset)).baseOffset() > lostOffset) {
+            return "it has lost offset " + lostOffset + ", but goes on to " + end;
+        }
+        long bytes = batches.stream().mapToLong(batch -> batch.bytes().length).sum();
+        if (bytes != log.size()) {
+            return "it has " + log.size() + " bytes, but only " + bytes + " of them are valid batches";
+        }
+        for (StoredBatch batch : batches) {
+            if (log.epochForOffset(batch.baseOffset()) != batch.leaderEpoch()) {
+                return "it has " + batch + ", but the epochs "
+                        + log.leaderEpochCache().epochEntries();
+            }
+        }
+        try {
+            return log.config().compact() ? null : whatIsWrongWithProducers(log, batches);
+        } catch (IOException e) {
+            // The volume has failed again.
+            return null;
+        }
+    }
+
+    private static String whatIsWrongWithProducers(UnifiedLog log, List<StoredBatch> batches) throws IOException {
+        Map<Long, Long> open = new TreeMap<>();
+        Map<Long, Long> aborted = new TreeMap<>();
+        for (StoredBatch stored : batches) {
+            RecordBatch batch = stored.view();
+            if (batch.isControlBatch()) {
+                Long first = open.remove(batch.producerId());
+                if (first != null && batch.endTransactionMarker().controlType() == ControlRecordType.ABORT) {
+                    aborted.put(first, batch.lastOffset());
+                }
+            } else if (batch.isTransactional()) {
+                open.putIfAbsent(batch.producerId(), batch.baseOffset());
+            }
+        }
+        Map<Long, Long> knownOpen = new TreeMap<>();
+        log.activeProducers().forEach(producer -> producer.currentTxnFirstOffset()
+                .ifPresent(first -> knownOpen.put(producer.producerId(), first)));
+        if (!knownOpen.equals(open)) {
+            return "it knows the open transactions " + knownOpen + ", but its batches have " + open;
+        }
+        Map<Long, Long> indexed = new TreeMap<>();
+        log.abortedTransactions(0, Long.MAX_VALUE).forEach(txn -> indexed.put(txn.firstOffset(), txn.lastOffset()));
+        return indexed.equals(aborted)
+                ? null
+                : "its index has the aborted transactions " + indexed + ", but its batches have " + aborted;
+    }
+}

@@ -1,0 +1,204 @@
+package io.barnabas.simulation.broker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.simulation.disk.SimDisk;
+import io.barnabas.simulation.disk.SimDiskThreads;
+import io.barnabas.simulation.disk.SimLogs;
+import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.simulation.files.SimVolume;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.SimProcess;
+import io.barnabas.simulation.world.SimTime;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Crashes the log of one follower again and again. A cluster's run has few crashes, so it rarely hits a truncation or a
+ * cleaning. -Dsimulation.seeds sets the number of runs.
+ */
+class LogCrashTest {
+    private static final long SEEDS = 5 * Long.getLong("simulation.seeds", 200);
+    private static final int LIVES = 10;
+    private static final Uuid TOPIC_ID = new Uuid(1, 2);
+    private static final KafkaConfig CONFIG = KafkaConfig.of(Map.of(
+            "zookeeper.connect", "zk:2181",
+            "log.segment.bytes", "600",
+            "log.index.interval.bytes", "100",
+            "log.index.size.max.bytes", "120",
+            "log.initial.task.delay.ms", "100",
+            "log.flush.offset.checkpoint.interval.ms", "1000",
+            "barnabas.log.dir.unflushed.bytes", "300",
+            "log.segment.delete.delay.ms", "500",
+            "log.retention.ms", "-1",
+            "log.cleaner.io.buffer.size", "8192"));
+
+    @TestFactory
+    Stream<DynamicTest> shouldRecoverExactlyWhatIsIntact() {
+        return LongStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Machine(seed).play()));
+    }
+
+    private static final class Machine {
+        private final Random random;
+        private final EventQueue queue;
+        private final SimTime time;
+        private final SimDisk disk;
+        private final SimVolume volume;
+        private final TopicPartition partition;
+        private SimStorage storage;
+        private int leaderEpoch;
+        private long committedEnd;
+
+        Machine(long seed) {
+            random = new Random(seed * 0x9E3779B97F4A7C15L);
+            queue = new EventQueue(random);
+            time = new SimTime(queue, 0, 0);
+            disk = new SimDisk(time);
+            volume = disk.volumes().get(0);
+            partition = new TopicPartition(seed % 3 == 0 ? "table" : "orders", 0);
+        }
+
+        void play() {
+            for (int life = 0; life < LIVES; life++) {
+                SimProcess process = new SimProcess("broker", 0);
+                disk.beforeStart();
+                storage = new SimStorage(queue, process, CONFIG, disk.paths().subList(0, 1), time, () -> TOPIC_ID);
+                try {
+                    live();
+                } catch (IOException e) {
+                    assertTrue(volume.isFailing() || volume.getUsableSpace() == 0, e::toString);
+                }
+                process.end();
+                switch (random.nextInt(4)) {
+                    case 0 -> storage.manager().shutdown(-1);
+                    case 1 -> queue.note("kill -9");
+                    default -> disk.losePower(random);
+                }
+                volume.makeRoom();
+            }
+        }
+
+        private void live() throws IOException {
+            if (random.nextInt(3) == 0) {
+                strike();
+            }
+            storage.start();
+            pass(300);
+            WatchedLog log = open();
+            for (int steps = random.nextInt(60); log != null && steps > 0; steps--) {
+                WatchedLog open = log;
+                isServed(() -> step(open));
+            }
+        }
+
+        /** Null if the directory is offline. */
+        private WatchedLog open() {
+            SimLogs logs = new SimLogs(storage.manager(), disk, new SimDiskThreads(storage.scheduler()), log -> log);
+            if (!isServed(() -> logs.getOrCreate(partition, TOPIC_ID, true))) {
+                volume.makeRoom();
+                pass(1_500);
+                if (!isServed(() -> logs.getOrCreate(partition, TOPIC_ID, true))) {
+                    assertTrue(
+                            storage.hasOfflineDirectory(), "The log is not served although its volume has room again");
+                    return null;
+                }
+            }
+            WatchedLog log = logs.log(partition);
+            assertNull(log.recoveryDefect());
+            committedEnd = Math.min(committedEnd, log.logEndOffset());
+            return log;
+        }
+
+        private static boolean isServed(Runnable work) {
+            try {
+                work.run();
+                return true;
+            } catch (ApiException e) {
+                assertEquals(Errors.KAFKA_STORAGE_ERROR, e.error(), e::toString);
+                return false;
+            }
+        }
+
+        private void step(WatchedLog log) {
+            switch (random.nextInt(30)) {
+                case 0 -> strike();
+                case 1 -> volume.makeRoom();
+                case 2 -> volume.writeBack(random);
+                case 3 -> leaderEpoch++;
+                case 4, 5 -> truncate(log);
+                case 6, 7, 8 -> pass(random.nextInt(1_000));
+                case 9, 10 -> {
+                    if (log.real().config().compact() || random.nextBoolean()) {
+                        committedEnd = log.logEndOffset();
+                        log.updateHighWatermark(committedEnd);
+                    }
+                    storage.cleanOnce();
+                }
+                default -> append(log);
+            }
+        }
+
+        private void strike() {
+            if (random.nextBoolean()) {
+                volume.failAfter(1 + random.nextInt(40), () -> {});
+            } else {
+                volume.fill(random.nextBoolean() ? 0 : random.nextInt(300));
+            }
+        }
+
+        private void truncate(WatchedLog log) {
+            List<StoredBatch> batches = log.files().batches();
+            int first = log.files().indexOf(committedEnd);
+            if (first < batches.size()) {
+                leaderEpoch++;
+                log.truncateTo(batches.get(first + random.nextInt(batches.size() - first))
+                        .baseOffset());
+            }
+        }
+
+        private void append(WatchedLog log) {
+            RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE)
+                    .baseOffset(log.logEndOffset())
+                    .partitionLeaderEpoch(leaderEpoch)
+                    .transactional(true);
+            if (random.nextInt(3) == 0) {
+                ControlRecordType type = random.nextBoolean() ? ControlRecordType.ABORT : ControlRecordType.COMMIT;
+                batch.producerState(random.nextInt(2), (short) 0, -1)
+                        .control(true)
+                        .appendControlRecord(
+                                time.milliseconds(), type, new EndTransactionMarker(type, 0).serializeValue());
+            } else {
+                byte[] key = {(byte) random.nextInt(4)};
+                batch.producerState(random.nextInt(2), (short) 0, (int) log.logEndOffset())
+                        .append(time.milliseconds(), key, new byte[random.nextInt(100)]);
+            }
+            log.appendAsFollower(batch.build());
+        }
+
+        private void pass(long ms) {
+            EventQueue.Event end = queue.afterMs(ms + 1, "end of the pause", () -> {});
+            while (!end.isDone()) {
+                queue.step();
+            }
+        }
+    }
+}
