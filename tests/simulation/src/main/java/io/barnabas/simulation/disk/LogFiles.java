@@ -21,7 +21,7 @@ public final class LogFiles {
 
     private final TopicPartition topicPartition;
     private final Map<String, SimVolume> volumes;
-    private Map<Inode, Segment> segments = new IdentityHashMap<>();
+    private IdentityHashMap<Inode, Segment> segments = new IdentityHashMap<>();
     private List<StoredBatch> batches = List.of();
     private Uuid topicId = Uuid.ZERO_UUID;
     private long startOffset;
@@ -156,7 +156,7 @@ public final class LogFiles {
             return;
         }
         seenChanges = volume.changes();
-        Map<Inode, Segment> known = segments;
+        IdentityHashMap<Inode, Segment> known = segments;
         segments = new IdentityHashMap<>(known.size());
         batches = new ArrayList<>(batches.size() + 8);
         startOffset = 0;
