@@ -25,7 +25,7 @@ final class AlterPartition {
     /** First version that names topics by id. */
     private static final short TOPIC_ID_VERSION = 2;
     /** The first version with the broker epochs of the proposed in-sync replicas. */
-    private static final short BROKER_EPOCH_VERSION = 3;
+    static final short BROKER_EPOCH_VERSION = 3;
 
     private final ControllerContext context;
 

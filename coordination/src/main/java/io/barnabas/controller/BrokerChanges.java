@@ -12,6 +12,7 @@ import io.barnabas.controller.ControllerEvent.ReassignmentsCompleted;
 import io.barnabas.controller.ControllerEvent.ReassignmentsProgressed;
 import io.barnabas.controller.ControllerEvent.ResumeTopicDeletions;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.UncleanStart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -53,20 +54,58 @@ final class BrokerChanges {
         if (!state.topicsToDelete().isEmpty()) {
             followUps.add(new ControllerEvent.TopicDeletion(state.topicsToDelete()));
         }
-        followUps.add(new ControllerEvent.BrokersRestarted(state.firstEpochs()));
+        followUps.add(new ControllerEvent.BrokersRestarted());
+        followUps.addAll(uncleanStarts(state.starts()));
         followUps.add(new ControllerEvent.LeadersMissing());
         followUps.add(new ControllerEvent.FollowersMissing());
         followUps.add(new ControllerEvent.ReassignmentsResumed());
         return new Decision(List.of(new ControllerRecord.StateLoaded(state)), notices, followUps);
     }
 
-    Decision onBrokersRestarted(Map<Long, Long> firstEpochs) {
-        return Decision.ofLeadership(states.withoutRestarted(firstEpochs));
+    Decision onBrokersRestarted() {
+        return Decision.ofLeadership(states.withoutRestarted());
+    }
+
+    Decision onStartsPublished(BrokerStarts starts) {
+        return new Decision(List.of(new ControllerRecord.StartsObserved(starts)), List.of(), uncleanStarts(starts));
+    }
+
+    private static List<ControllerEvent> uncleanStarts(BrokerStarts starts) {
+        return starts.unclean().isEmpty() ? List.of() : List.of(new ControllerEvent.UncleanStarts(starts.unclean()));
+    }
+
+    /** The marks are deleted in a later write, when all states are safely in the store. */
+    Decision onUncleanStarts(List<UncleanStart> starts) {
+        Set<Integer> brokers = new TreeSet<>();
+        Set<String> marks = new TreeSet<>();
+        for (UncleanStart start : starts) {
+            brokers.add(start.brokerId());
+            marks.add(start.name());
+        }
+        List<TopicPartition> concerned = context.partitionsOnBrokers(brokers).stream()
+                .filter(p -> context.replicas(p).stream()
+                        .anyMatch(r -> context.trust().hasJustStarted(r, p)))
+                .toList();
+        return Decision.ofLeadership(states.reassess(concerned))
+                .and(new Decision(List.of(), List.of(), List.of(new ControllerEvent.UncleanStartsRecorded(marks))));
+    }
+
+    Decision onUncleanStartsRecorded(Set<String> marks) {
+        var handled = new ControllerRecord.NotificationsHandled(
+                ControllerRecord.NotificationsHandled.Kind.UNCLEAN_START, marks);
+        return new Decision(List.of(handled), List.of(), List.of());
     }
 
     Decision onLeadersMissing() {
         Map<Integer, BrokerRegistration> live = context.liveOrShuttingDownBrokers();
         return repair(context.partitionsWhere(partition -> !live.containsKey(partition.leader())));
+    }
+
+    /** The tracker may have let a leader stay. */
+    Decision onLeaderless(Set<TopicPartition> partitions) {
+        Set<TopicPartition> offline = new TreeSet<>(partitions);
+        offline.removeIf(partition -> context.state(partition) != PartitionState.OFFLINE);
+        return repair(offline);
     }
 
     Decision onFollowersMissing() {
@@ -153,7 +192,7 @@ final class BrokerChanges {
         List<ControllerRecord> created = states.initialize(concerned);
         List<Notice> notices = new ArrayList<>();
         notices.add(new Notice.LeadershipChanged(Decision.partitions(created), true));
-        askForUncleanElection(concerned, notices);
+        askForLastResort(concerned, notices);
         return new Decision(created, notices, List.of()).and(Decision.ofLeadership(states.reassess(concerned)));
     }
 
@@ -173,15 +212,26 @@ final class BrokerChanges {
                 new Notice.LiveBrokersChanged(),
                 new Notice.LeadershipChanged(Decision.partitions(changed), false),
                 new Notice.MetadataChanged(concerned)));
-        askForUncleanElection(concerned, notices);
+        askForLastResort(concerned, notices);
         boolean closing = !context.completingReassignments().isEmpty();
         return new Decision(records, notices, closing ? List.of(new ReassignmentsCompleted()) : List.of());
     }
 
-    private void askForUncleanElection(Collection<TopicPartition> partitions, List<Notice> notices) {
+    private void askForLastResort(Collection<TopicPartition> concerned, List<Notice> notices) {
+        // The others come back as PartitionsLeaderless, if this decision takes their leader.
+        List<TopicPartition> partitions = concerned.stream()
+                .filter(partition -> context.registration(partition)
+                        .filter(state -> !state.leaderAndIsr().hasLeader())
+                        .isPresent())
+                .toList();
         Set<String> topics = states.uncleanCandidates(partitions);
         if (!topics.isEmpty()) {
             notices.add(new Notice.UncleanElectionPossible(topics));
+            Set<TopicPartition> comparable =
+                    states.logsToCompare(partitions, false).keySet();
+            if (!comparable.isEmpty()) {
+                notices.add(new Notice.CandidatesOnline(comparable));
+            }
         }
     }
 
@@ -226,7 +276,7 @@ final class BrokerChanges {
                 new Notice.LeadershipChanged(Decision.partitions(changed), false),
                 new Notice.MetadataChanged(concerned),
                 new Notice.StopReplicas(stopped, false)));
-        askForUncleanElection(concerned, notices);
+        askForLastResort(concerned, notices);
         return new Decision(records, notices, List.of());
     }
 

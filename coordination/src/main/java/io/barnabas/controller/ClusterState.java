@@ -1,5 +1,7 @@
 package io.barnabas.controller;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.MetadataImage;
 import java.util.Collections;
 import java.util.Map;
@@ -14,7 +16,9 @@ import java.util.TreeSet;
  * @param topicsToDelete topics marked for deletion
  * @param runningBrokers the brokers that have been registered for so long that an earlier controller has informed them. A
  *     wrong guess changes only the order in which a broker learns the state
- * @param firstEpochs by the epoch of a broker that has registered again without a restart, the first epoch of its process
+ * @param starts of all brokers, live or not
+ * @param eligible the eligible replicas that were written with the states in the image
+ * @param lastOwnEpoch the epoch of the last controller that was not one of Apache's brokers
  * @param complete whether every topic could be read; if not, brokers must not treat missing topics as deleted
  */
 public record ClusterState(
@@ -22,12 +26,13 @@ public record ClusterState(
         MetadataImage image,
         Set<String> topicsToDelete,
         Set<Integer> runningBrokers,
-        Map<Long, Long> firstEpochs,
+        BrokerStarts starts,
+        Map<TopicPartition, EligibleReplicas> eligible,
+        int lastOwnEpoch,
         boolean complete) {
     public ClusterState {
         // Sorted, because a copy of Set.copyOf iterates in a different order in every process.
         topicsToDelete = Collections.unmodifiableSet(new TreeSet<>(topicsToDelete));
         runningBrokers = Set.copyOf(runningBrokers);
-        firstEpochs = Map.copyOf(firstEpochs);
     }
 }

@@ -23,6 +23,7 @@ public final class ControllerBrokerRequestBatch {
     private final ControllerContext context;
     private final ControllerRequests requests;
     private final List<ControllerEffect> membership = new ArrayList<>();
+    private final List<ControllerEffect> last = new ArrayList<>();
     private final Map<Integer, Map<TopicPartition, Boolean>> leaderAndIsr = new TreeMap<>();
     private final Set<TopicPartition> metadata = new TreeSet<>();
     private final Set<Integer> fullState = new TreeSet<>();
@@ -37,6 +38,11 @@ public final class ControllerBrokerRequestBatch {
 
     void add(ControllerEffect change) {
         membership.add(change);
+    }
+
+    /** Adds an effect that comes after all requests. */
+    void addLast(ControllerEffect effect) {
+        last.add(effect);
     }
 
     void addLeadership(Set<TopicPartition> partitions, boolean isNew) {
@@ -155,6 +161,7 @@ public final class ControllerBrokerRequestBatch {
                 effects.addAll(requests.stopReplica(broker, stopped));
             }
         }
+        effects.addAll(last);
         if (!uncleanCandidates.isEmpty()) {
             effects.add(new ControllerEffect.ReadUncleanElectionConfig(uncleanCandidates));
         }

@@ -10,6 +10,7 @@ import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.metadata.UncleanStart;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ public final class ControllerContext {
     private @Nullable MetadataDelta pending;
 
     private final FullStates fullStates = new FullStates();
+    private final ReplicaTrust trust = new ReplicaTrust();
     private final Set<Integer> shuttingDown = new TreeSet<>();
     /** Those of the live brokers that are not shutting down. */
     private final Set<Integer> staying = new TreeSet<>();
@@ -148,6 +150,27 @@ public final class ControllerContext {
         staying.forEach(fullStates::onRegistered);
         state.runningBrokers().forEach(fullStates::onFoundRunning);
         reassigning.addAll(partitionsWhere(partition -> partition.assignment().isBeingReassigned()));
+        state.eligible().forEach(trust::setEligible);
+        observe(state.starts(), state.lastOwnEpoch());
+    }
+
+    /**
+     * @param lastOwnEpoch see {@link ClusterState}. Later controllers were Apache's. They delete no marks, but have dealt with
+     *     a start in their own way, and it may be months ago
+     */
+    void observe(BrokerStarts starts, int lastOwnEpoch) {
+        trust.onStarts(starts);
+        for (UncleanStart start : starts.unclean()) {
+            Set<TopicPartition> partitions = partitionsWhere(partition -> {
+                PartitionRegistration state = partition.registration();
+                return partition.replicas().size() > 1
+                        && partition.replicas().contains(start.brokerId())
+                        && state != null
+                        && (state.controllerEpoch() <= lastOwnEpoch || partition.zxid() < start.brokerEpoch());
+            });
+            partitions.removeIf(start.intact()::contains);
+            trust.onUncleanStart(start, partitions);
+        }
     }
 
     void observe(Collection<BrokerRegistration> live) {
@@ -181,6 +204,7 @@ public final class ControllerContext {
             TopicPartition partition = new TopicPartition(topic, state.partitionIndex());
             reassigning.remove(partition);
             completing.remove(partition);
+            trust.setEligible(partition, null);
             legacyReassignments.remove(partition);
             offlineDirs.values().forEach(offline -> offline.remove(partition));
             state.replicas().forEach(replica -> deletions.remove(new PartitionAndReplica(partition, replica)));
@@ -200,6 +224,10 @@ public final class ControllerContext {
 
     public FullStates fullStates() {
         return fullStates;
+    }
+
+    public ReplicaTrust trust() {
+        return trust;
     }
 
     public int controllerEpoch() {
@@ -232,6 +260,16 @@ public final class ControllerContext {
     /** Whether the replica's broker is alive and not shutting down, and its log directory has not failed. */
     public boolean isReplicaOnline(int replica, TopicPartition partition) {
         return staying.contains(replica) && !isOnOfflineDir(replica, partition);
+    }
+
+    /** Those of the replicas that are {@link #isReplicaOnline online}, in their order. */
+    List<Integer> online(List<Integer> replicas, TopicPartition partition) {
+        return replicas.stream().filter(r -> isReplicaOnline(r, partition)).toList();
+    }
+
+    /** Whether an in-sync or eligible replica can be elected: it is online, and has not lost records. */
+    boolean canLead(int replica, TopicPartition partition) {
+        return isReplicaOnline(replica, partition) && !trust.isUnverified(replica, partition);
     }
 
     /** As {@link #isReplicaOnline}, but the broker may be shutting down. */

@@ -1,5 +1,6 @@
 package io.barnabas.controller;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.metadata.BrokerRegistration;
 import java.util.Set;
@@ -20,6 +21,8 @@ public sealed interface ControllerEffect {
         void on(SendRequest effect);
 
         void on(ReadUncleanElectionConfig effect);
+
+        void on(CompareLogs effect);
     }
 
     /** Requests can be sent to this broker from now on. */
@@ -40,6 +43,14 @@ public sealed interface ControllerEffect {
 
     /** A request to a broker, encoded with that version. */
     record SendRequest(int brokerId, ApiMessage request, short version) implements ControllerEffect {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+    }
+
+    /** Ask the candidates of these partitions for their logs. The answers come back as {@link ControllerEvent.LogsReported}. */
+    record CompareLogs(Set<TopicPartition> partitions) implements ControllerEffect {
         @Override
         public void accept(Visitor visitor) {
             visitor.on(this);

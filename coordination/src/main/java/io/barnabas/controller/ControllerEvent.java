@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.TopicAssignment;
+import io.barnabas.metadata.UncleanStart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,56 @@ public sealed interface ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
             return controller.brokerChanges.onBrokerChange(liveBrokers);
+        }
+    }
+
+    /** Brokers have registered. It comes before their {@link BrokerChange}. */
+    record StartsPublished(BrokerStarts starts) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onStartsPublished(starts);
+        }
+    }
+
+    /** Follow-up: the replicas of these starts must not count as complete any more. */
+    record UncleanStarts(List<UncleanStart> starts) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onUncleanStarts(starts);
+        }
+    }
+
+    /** Follow-up: the states show these unclean starts, so their marks can be deleted. */
+    record UncleanStartsRecorded(Set<String> marks) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onUncleanStartsRecorded(marks);
+        }
+    }
+
+    /** Follow-up: these partitions have been written without a leader. An eligible replica may be online. */
+    record PartitionsLeaderless(Set<TopicPartition> partitions) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.brokerChanges.onLeaderless(partitions);
+        }
+    }
+
+    /** Replicas of leaderless partitions have said where their logs end. */
+    record LogsReported(Map<TopicPartition, List<ReportedLog>> reports) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.elections.onLogsReported(reports);
+        }
+    }
+
+    /** The min.insync.replicas of these partitions may have changed. */
+    record MinIsrChanged(List<TopicPartition> partitions, MinIsrSettings settings) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return controller.elections.onMinIsrLowered(partitions.stream()
+                    .filter(partition -> controller.tracker().isLowered(partition, settings))
+                    .toList());
         }
     }
 
@@ -84,10 +135,10 @@ public sealed interface ControllerEvent {
     }
 
     /** Follow-up: a new controller looks for in-sync replicas that have restarted while no controller was active. */
-    record BrokersRestarted(Map<Long, Long> firstEpochs) implements ControllerEvent {
+    record BrokersRestarted() implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.brokerChanges.onBrokersRestarted(firstEpochs);
+            return controller.brokerChanges.onBrokersRestarted();
         }
     }
 
@@ -140,8 +191,15 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** A client requests elections. Null partitions stand for all. */
-    record ReplicaLeaderElection(@Nullable Set<TopicPartition> partitions, boolean unclean) implements ControllerEvent {
+    /**
+     * A client requests elections.
+     *
+     * @param partitions null for all
+     * @param reports the logs by which an unclean election chooses
+     */
+    record ReplicaLeaderElection(
+            @Nullable Set<TopicPartition> partitions, boolean unclean, Map<TopicPartition, List<ReportedLog>> reports)
+            implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
             return controller.elections.onElection(this);
@@ -169,10 +227,11 @@ public sealed interface ControllerEvent {
     }
 
     /** Topics may be led by replicas out of sync where no other is left. */
-    record UncleanLeaderElectionEnabled(Set<String> topics) implements ControllerEvent {
+    record UncleanLeaderElectionEnabled(Set<String> topics, Map<TopicPartition, List<ReportedLog>> reports)
+            implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.elections.onUncleanElectionEnabled(topics);
+            return controller.elections.onUncleanElectionEnabled(topics, reports);
         }
     }
 

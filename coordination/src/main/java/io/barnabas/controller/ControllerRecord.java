@@ -2,6 +2,7 @@ package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -9,6 +10,7 @@ import io.barnabas.metadata.TopicAssignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One change of the controller's state. Only {@link #replay} changes a {@link ControllerContext}. */
 public sealed interface ControllerRecord {
@@ -56,8 +58,28 @@ public sealed interface ControllerRecord {
         }
     }
 
-    /** A partition has another leader or in-sync set; the registration still carries the epoch it is based on. */
-    record PartitionChanged(TopicPartition partition, PartitionRegistration registration) implements Persisted {
+    /**
+     * A partition has another leader or in-sync set.
+     *
+     * @param registration it still carries the partition epoch that it is based on
+     * @param unclean whether the leader was elected although other replicas may have more
+     * @param eligible added by {@link EligibleReplicaTracker}; null if the new state has none
+     */
+    record PartitionChanged(
+            TopicPartition partition,
+            PartitionRegistration registration,
+            boolean unclean,
+            @Nullable EligibleReplicas eligible)
+            implements Persisted {
+        public PartitionChanged(TopicPartition partition, PartitionRegistration registration) {
+            this(partition, registration, false, null);
+        }
+
+        PartitionChanged with(LeaderAndIsr state, @Nullable EligibleReplicas replicas) {
+            return new PartitionChanged(
+                    partition, new PartitionRegistration(state, registration.controllerEpoch()), unclean, replicas);
+        }
+
         @Override
         public void accept(Visitor visitor) {
             visitor.on(this);
@@ -68,6 +90,7 @@ public sealed interface ControllerRecord {
             context.put(
                     partition,
                     registration.withPartitionEpoch(registration.leaderAndIsr().partitionEpoch() + 1));
+            context.trust().setEligible(partition, eligible);
         }
     }
 
@@ -145,13 +168,16 @@ public sealed interface ControllerRecord {
 
         @Override
         public void replay(ControllerContext context) {
-            // Only the znodes change.
+            if (kind == Kind.UNCLEAN_START) {
+                context.trust().onUncleanStartsHandled();
+            }
         }
 
         /** The type of a notification. */
         public enum Kind {
             ISR_CHANGE,
-            LOG_DIR_EVENT
+            LOG_DIR_EVENT,
+            UNCLEAN_START
         }
     }
 
@@ -166,6 +192,13 @@ public sealed interface ControllerRecord {
         @Override
         public void replay(ControllerContext context) {
             context.observe(liveBrokers);
+        }
+    }
+
+    record StartsObserved(BrokerStarts starts) implements Observed {
+        @Override
+        public void replay(ControllerContext context) {
+            context.observe(starts, context.controllerEpoch());
         }
     }
 
@@ -189,6 +222,7 @@ public sealed interface ControllerRecord {
         @Override
         public void replay(ControllerContext context) {
             context.put(partition, registration);
+            context.trust().setEligible(partition, null);
         }
     }
 

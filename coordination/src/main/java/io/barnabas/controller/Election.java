@@ -10,24 +10,9 @@ import java.util.function.IntPredicate;
 public final class Election {
     private Election() {}
 
-    /**
-     * The leader failed. The first live replica in sync is elected, or the first live one if an unclean election is
-     * allowed.
-     *
-     * @param leader the new leader
-     * @param unclean whether it was out of sync: records may be lost
-     */
-    public record Outcome(int leader, boolean unclean) {}
-
-    public static Optional<Outcome> offline(
-            List<Integer> assignment, Collection<Integer> isr, IntPredicate live, boolean uncleanAllowed) {
-        Optional<Integer> clean = first(assignment, isr, live);
-        if (clean.isPresent()) {
-            return Optional.of(new Outcome(clean.get(), false));
-        }
-        return uncleanAllowed
-                ? assignment.stream().filter(live::test).findFirst().map(r -> new Outcome(r, true))
-                : Optional.empty();
+    /** The leader failed: the first live replica of those that are complete. */
+    public static Optional<Integer> offline(List<Integer> assignment, Collection<Integer> complete, IntPredicate live) {
+        return first(assignment, complete, live);
     }
 
     /** A reassignment ends: the first live new replica in sync. */

@@ -6,6 +6,7 @@ import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
  *
  * <ol>
  * <li>{@link #decide}: computes the decision without changing the state
+ *   <li>the {@link #tracker} adds the eligible replicas, with settings that the caller reads
  *   <li>the caller persists {@link Decision#toPersist}, fenced by the controller epoch; if that fails, it reads
  *       what has arrived, and writes the rest, decides again or resigns
  *   <li>{@link #replay} applies the records to the state. Nothing else changes it.
@@ -32,6 +34,8 @@ public final class KafkaController {
     final Reassignment reassignment;
     final AlterPartition alterPartition;
     private final ControllerRequests requests;
+    private final PartitionStateMachine states;
+    private final EligibleReplicaTracker tracker = new EligibleReplicaTracker(context);
 
     /**
      * @param brokerId this broker, named as the sender of requests
@@ -40,7 +44,7 @@ public final class KafkaController {
      */
     public KafkaController(
             int brokerId, String interBrokerListener, InterBrokerProtocol protocol, boolean deleteTopicEnable) {
-        PartitionStateMachine states = new PartitionStateMachine(context, protocol);
+        this.states = new PartitionStateMachine(context, protocol);
         this.topicDeletion = new TopicDeletion(context, deleteTopicEnable);
         this.reassignment = new Reassignment(context, states);
         this.brokerChanges = new BrokerChanges(context, states, topicDeletion, reassignment);
@@ -56,7 +60,16 @@ public final class KafkaController {
     }
 
     public Decision decide(ControllerEvent event) {
-        return event.decide(this);
+        return tracker.withElections(event.decide(this));
+    }
+
+    public EligibleReplicaTracker tracker() {
+        return tracker;
+    }
+
+    /** By partition, the replicas whose logs an election needs: all candidates, or for an unclean one all that are online. */
+    public Map<TopicPartition, List<Integer>> logsToCompare(Collection<TopicPartition> partitions, boolean unclean) {
+        return states.logsToCompare(partitions, unclean);
     }
 
     public void replay(ControllerRecord record) {

@@ -31,7 +31,9 @@ final class LeaderElections {
     Decision onElection(ReplicaLeaderElection election) {
         Collection<TopicPartition> asked = asked(election);
         return Decision.ofLeadership(
-                election.unclean() ? states.electUnclean(withoutLeader(asked)) : states.electPreferred(asked));
+                election.unclean()
+                        ? states.electUnclean(withoutLeader(asked), election.reports())
+                        : states.electPreferred(asked));
     }
 
     private Collection<TopicPartition> asked(ReplicaLeaderElection election) {
@@ -119,10 +121,19 @@ final class LeaderElections {
     }
 
     /** Elects leaders at once for the leaderless partitions of these topics, which allow unclean elections. */
-    Decision onUncleanElectionEnabled(Set<String> topics) {
+    Decision onUncleanElectionEnabled(Set<String> topics, Map<TopicPartition, List<ReportedLog>> reports) {
         List<TopicPartition> partitions = new ArrayList<>();
         new TreeSet<>(topics).forEach(topic -> partitions.addAll(context.partitionsOf(topic)));
-        return Decision.ofLeadership(states.electUnclean(withoutLeader(partitions)));
+        return Decision.ofLeadership(states.electUnclean(withoutLeader(partitions), reports));
+    }
+
+    Decision onLogsReported(Map<TopicPartition, List<ReportedLog>> reports) {
+        return Decision.ofLeadership(states.electMostComplete(reports));
+    }
+
+    /** A new leader epoch is enough: the tracker then writes what is left of the eligible replicas. */
+    Decision onMinIsrLowered(Collection<TopicPartition> partitions) {
+        return Decision.ofLeadership(states.changes(partitions, (partition, now) -> Optional.of(now.newEpoch())));
     }
 
     /** The topics with partitions that only an unclean election could give a leader. Checks the given topic, or all. */
@@ -159,7 +170,9 @@ final class LeaderElections {
                     .orElse(-1);
             if (context.assignment(partition).isPresent()
                     && state.leaderAndIsr().partitionEpoch() >= knownEpoch) {
-                records.add(new ControllerRecord.PartitionObserved(partition, state));
+                if (!context.registration(partition).equals(Optional.of(state))) {
+                    records.add(new ControllerRecord.PartitionObserved(partition, state));
+                }
                 told.add(partition);
             }
         });

@@ -82,6 +82,14 @@ public sealed interface Notice {
         }
     }
 
+    /** All candidates of these leaderless partitions are online. Their logs must be compared. */
+    record CandidatesOnline(Set<TopicPartition> partitions) implements Notice {
+        @Override
+        public void addTo(ControllerBrokerRequestBatch batch) {
+            batch.addLast(new ControllerEffect.CompareLogs(partitions));
+        }
+    }
+
     /** These topics have partitions with live replicas but none in sync. Their unclean election setting must be read. */
     record UncleanElectionPossible(Set<String> topics) implements Notice {
         @Override

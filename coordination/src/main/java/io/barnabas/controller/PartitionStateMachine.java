@@ -2,6 +2,7 @@ package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
@@ -12,16 +13,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Decides leaders and in-sync sets of partitions. Changes nothing: it reads the context and returns records. */
 final class PartitionStateMachine {
     private final ControllerContext context;
     private final InterBrokerProtocol protocol;
+    private final ReplicaTrust trust;
+    private final LastResortElections lastResort;
 
     PartitionStateMachine(ControllerContext context, InterBrokerProtocol protocol) {
         this.context = context;
         this.protocol = protocol;
+        this.trust = context.trust();
+        this.lastResort = new LastResortElections(context);
     }
 
     /** First leaders: all live replicas are in sync, the first of them leads. Partitions without any stay NEW. */
@@ -31,7 +37,7 @@ final class PartitionStateMachine {
             if (context.registration(partition).isPresent() || context.isQueuedForDeletion(partition.topic())) {
                 continue;
             }
-            List<Integer> isr = online(context.replicas(partition), partition);
+            List<Integer> isr = context.online(context.replicas(partition), partition);
             if (!isr.isEmpty()) {
                 records.add(
                         new ControllerRecord.PartitionCreated(partition, written(new LeaderAndIsr(isr.get(0), isr))));
@@ -49,85 +55,129 @@ final class PartitionStateMachine {
      *   <li>the leader failed, an in-sync replica is alive: it leads, and the live replicas stay in the set
      *   <li>the leader failed, no in-sync replica is alive: there is no leader, and the set stays, because each of its
      *       members has every committed record
+     *   <li>there is no leader already: see {@link LastResortElections}
      * </ul>
+     *
+     * A replica that may have lost records counts as failed.
      */
     List<ControllerRecord> reassess(Collection<TopicPartition> partitions) {
-        return changes(partitions, (partition, now) -> reassessed(partition, now, false));
+        return changes(partitions, this::reassessed);
     }
 
-    /**
-     * Like {@link #reassess}, but if no in-sync replica is alive, the first live replica leads alone. Records may be
-     * lost.
-     */
-    List<ControllerRecord> electUnclean(Collection<TopicPartition> partitions) {
-        return changes(partitions, (partition, now) -> reassessed(partition, now, true));
-    }
-
-    private Optional<LeaderAndIsr> reassessed(TopicPartition partition, LeaderAndIsr now, boolean uncleanAllowed) {
-        if (context.isReplicaPresent(now.leader(), partition)) {
-            List<Integer> isr = now.isr().stream()
-                    .filter(r -> context.isReplicaPresent(r, partition))
-                    .toList();
-            return isr.size() == now.isr().size()
+    private Optional<LeaderAndIsr> reassessed(TopicPartition partition, LeaderAndIsr now) {
+        List<Integer> isr =
+                now.isr().stream().filter(r -> mayStay(r, partition)).toList();
+        Optional<LeaderAndIsr> next;
+        if (mayStay(now.leader(), partition)) {
+            next = isr.size() == now.isr().size()
                     ? Optional.empty()
                     : Optional.of(now.newLeaderAndIsr(now.leader(), isr));
+        } else {
+            next = elect(partition, now, isr)
+                    .or(() -> now.hasLeader()
+                            ? Optional.of(now.newLeader(LeaderAndIsr.NO_LEADER))
+                            : lastResort.atOnce(partition, now));
         }
-        Optional<Election.Outcome> elected = Election.offline(
-                context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition), uncleanAllowed);
-        if (elected.isEmpty()) {
-            return now.leader() == LeaderAndIsr.NO_LEADER
-                    ? Optional.empty()
-                    : Optional.of(now.newLeader(LeaderAndIsr.NO_LEADER));
+        return next.isEmpty() && hasNewLoss(partition, now) ? Optional.of(now.newEpoch()) : next;
+    }
+
+    private boolean mayStay(int replica, TopicPartition partition) {
+        return context.isReplicaPresent(replica, partition) && !trust.isUnverified(replica, partition);
+    }
+
+    private Optional<LeaderAndIsr> elect(TopicPartition partition, LeaderAndIsr now, List<Integer> complete) {
+        List<Integer> isr = context.online(complete, partition);
+        return Election.offline(context.replicas(partition), isr, r -> true)
+                .map(leader -> now.newLeaderAndIsr(leader, isr));
+    }
+
+    /** Whether a replica has just started uncleanly, and the store or the leader may still take it for complete. */
+    private boolean hasNewLoss(TopicPartition partition, LeaderAndIsr now) {
+        if (now.hasLeader()
+                && protocol.alterPartitionVersion(true) < AlterPartition.BROKER_EPOCH_VERSION
+                && context.replicas(partition).stream().anyMatch(r -> trust.hasJustStarted(r, partition))) {
+            // Without KIP-903, only a new leader epoch stops a proposal that rests on a fetch of the old process.
+            return true;
         }
-        int leader = elected.get().leader();
-        if (!elected.get().unclean()) {
-            return Optional.of(now.newLeaderAndIsr(leader, online(now.isr(), partition)));
-        }
-        return Optional.of(
-                protocol.isLeaderRecoverySupported()
+        EligibleReplicas known = trust.eligible(partition);
+        return known != null
+                && known.candidates(context.replicas(partition), now.isr()).stream()
+                        .anyMatch(r -> trust.hasJustStarted(r, partition)
+                                && !known.unverified().contains(r));
+    }
+
+    /** Elects the most complete log of each partition whose candidates have all reported theirs. */
+    List<ControllerRecord> electMostComplete(Map<TopicPartition, List<ReportedLog>> reports) {
+        return changes(
+                new TreeSet<>(reports.keySet()),
+                (partition, now) ->
+                        lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of())));
+    }
+
+    /** Gives leaderless partitions a leader if any replica is online. Records may be lost. */
+    List<ControllerRecord> electUnclean(
+            Collection<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
+        List<ControllerRecord> records = new ArrayList<>(changes(partitions, (partition, now) -> reassessed(
+                        partition, now)
+                .filter(LeaderAndIsr::hasLeader)
+                .or(() -> lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of())))));
+        Set<TopicPartition> rest = new TreeSet<>(partitions);
+        rest.removeAll(Decision.partitions(records));
+        Rule unclean = (partition, now) -> lastResort
+                .unclean(partition, now, reports.getOrDefault(partition, List.of()))
+                .map(leader -> protocol.isLeaderRecoverySupported()
                         ? now.newRecoveringLeaderAndIsr(leader, List.of(leader))
                         : now.newLeaderAndIsr(leader, List.of(leader)));
+        records.addAll(changes(rest, unclean, true));
+        return records;
+    }
+
+    /** By partition, the replicas whose logs an election needs. See {@link LastResortElections#toAsk}. */
+    Map<TopicPartition, List<Integer>> logsToCompare(Collection<TopicPartition> partitions, boolean unclean) {
+        Map<TopicPartition, List<Integer>> replicas = new TreeMap<>();
+        for (TopicPartition partition : partitions) {
+            List<Integer> toAsk = lastResort.toAsk(partition, unclean);
+            if (!toAsk.isEmpty()) {
+                replicas.put(partition, toAsk);
+            }
+        }
+        return replicas;
     }
 
     /**
      * Removes members from leaderships and in-sync sets that restarted while there was no controller. They may have
-     * lost acknowledged records that were not flushed. This happens only if another live member did not restart.
-     *
-     * @param firstEpochs see {@link ClusterState}. It matters if all members have registered again
+     * lost acknowledged records that were not flushed. This happens only if another live member did not restart, or is
+     * one of our brokers and has not reported an unclean start.
      */
-    List<ControllerRecord> withoutRestarted(Map<Long, Long> firstEpochs) {
+    List<ControllerRecord> withoutRestarted() {
         // A broker's epoch is the id of the transaction that registered it.
         long latestEpoch = context.liveOrShuttingDownBrokers().values().stream()
                 .mapToLong(BrokerRegistration::epoch)
                 .max()
                 .orElse(0);
-        Set<TopicPartition> suspects = context.partitionsWhere(state ->
-                state.zxid() < latestEpoch && state.isr().stream().anyMatch(r -> hasRestarted(r, state, Map.of())));
+        Set<TopicPartition> suspects = context.partitionsWhere(
+                state -> state.zxid() < latestEpoch && state.isr().stream().anyMatch(r -> hasRestarted(r, state)));
         return changes(suspects, (partition, now) -> {
             PartitionImage state = Objects.requireNonNull(context.image().partition(partition));
-            List<Integer> stayed = stayed(partition, state, Map.of());
+            List<Integer> present =
+                    now.isr().stream().filter(r -> mayStay(r, partition)).toList();
+            List<Integer> stayed =
+                    present.stream().filter(r -> !hasRestarted(r, state)).toList();
             if (stayed.isEmpty()) {
-                stayed = stayed(partition, state, firstEpochs);
+                stayed = present.stream().filter(trust::isOurs).toList();
             }
-            List<Integer> isr = online(stayed, partition);
-            if (stayed.contains(now.leader())) {
-                return Optional.of(now.newLeaderAndIsr(now.leader(), stayed));
+            if (stayed.equals(now.isr())) {
+                return Optional.empty();
             }
-            return Election.offline(
-                            context.replicas(partition), stayed, r -> context.isReplicaOnline(r, partition), false)
-                    .map(elected -> now.newLeaderAndIsr(elected.leader(), isr));
+            return stayed.contains(now.leader())
+                    ? Optional.of(now.newLeaderAndIsr(now.leader(), stayed))
+                    : elect(partition, now, stayed);
         });
     }
 
-    private List<Integer> stayed(TopicPartition partition, PartitionImage state, Map<Long, Long> firstEpochs) {
-        return state.isr().stream()
-                .filter(r -> !hasRestarted(r, state, firstEpochs) && context.isReplicaPresent(r, partition))
-                .toList();
-    }
-
-    private boolean hasRestarted(int replica, PartitionImage state, Map<Long, Long> firstEpochs) {
+    private boolean hasRestarted(int replica, PartitionImage state) {
         BrokerRegistration broker = context.liveOrShuttingDownBrokers().get(replica);
-        return broker != null && firstEpochs.getOrDefault(broker.epoch(), broker.epoch()) > state.zxid();
+        return broker != null && broker.epoch() > state.zxid();
     }
 
     /** Topics of those partitions that only an unclean election could give a leader. */
@@ -147,8 +197,8 @@ final class PartitionStateMachine {
     private boolean needsUncleanElection(TopicPartition partition) {
         List<Integer> isr =
                 context.registration(partition).orElseThrow().leaderAndIsr().isr();
-        return online(context.replicas(partition), partition).size() > 0
-                && isr.stream().noneMatch(r -> context.isReplicaOnline(r, partition));
+        return context.online(context.replicas(partition), partition).size() > 0
+                && isr.stream().noneMatch(r -> context.canLead(r, partition));
     }
 
     /** Elects the preferred leaders that can lead. */
@@ -159,8 +209,7 @@ final class PartitionStateMachine {
     }
 
     private Optional<Integer> preferredLeader(TopicPartition partition, LeaderAndIsr now) {
-        return Election.preferredReplica(
-                context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition));
+        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> context.canLead(r, partition));
     }
 
     /**
@@ -173,7 +222,7 @@ final class PartitionStateMachine {
         return changes(partitions, (partition, now) -> {
             List<Integer> isr =
                     now.isr().stream().filter(r -> !leaving.contains(r)).toList();
-            if (isr.isEmpty() || !now.isr().contains(broker)) {
+            if (isr.isEmpty() || !now.isr().contains(broker) || !now.hasLeader()) {
                 return Optional.empty();
             }
             return now.leader() == broker
@@ -187,12 +236,6 @@ final class PartitionStateMachine {
         });
     }
 
-    private List<Integer> online(List<Integer> replicas, TopicPartition partition) {
-        return replicas.stream()
-                .filter(r -> context.isReplicaOnline(r, partition))
-                .toList();
-    }
-
     /** Decides the change for one partition. Empty when there is none. */
     @FunctionalInterface
     interface Rule {
@@ -201,6 +244,10 @@ final class PartitionStateMachine {
 
     /** Applies a rule to the partitions that have a state and are not being deleted. */
     List<ControllerRecord> changes(Collection<TopicPartition> partitions, Rule rule) {
+        return changes(partitions, rule, false);
+    }
+
+    private List<ControllerRecord> changes(Collection<TopicPartition> partitions, Rule rule, boolean unclean) {
         List<ControllerRecord> records = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             Optional<PartitionRegistration> registration = context.registration(partition);
@@ -208,7 +255,8 @@ final class PartitionStateMachine {
                 continue;
             }
             rule.next(partition, registration.get().leaderAndIsr())
-                    .ifPresent(state -> records.add(new ControllerRecord.PartitionChanged(partition, written(state))));
+                    .ifPresent(state -> records.add(
+                            new ControllerRecord.PartitionChanged(partition, written(state), unclean, null)));
         }
         return records;
     }

@@ -191,7 +191,7 @@ final class Reassignment {
     }
 
     private int elected(ReplicaAssignment next, List<Integer> isr, TopicPartition partition) {
-        return Election.reassign(next.replicas(), isr, r -> context.isReplicaOnline(r, partition))
+        return Election.reassign(next.replicas(), isr, r -> context.canLead(r, partition))
                 .orElse(LeaderAndIsr.NO_LEADER);
     }
 
@@ -230,7 +230,7 @@ final class Reassignment {
         }
         LeaderAndIsr now = registration.get().leaderAndIsr();
         List<Integer> target = assignment.targetReplicas();
-        return now.isr().containsAll(target) && target.stream().anyMatch(r -> context.isReplicaOnline(r, partition));
+        return now.isr().containsAll(target) && target.stream().anyMatch(r -> context.canLead(r, partition));
     }
 
     /** Moves the partitions whose reassignment is ready to their target replicas. */
@@ -267,7 +267,7 @@ final class Reassignment {
         boolean stays = target.contains(now.leader()) && context.isReplicaPresent(now.leader(), partition);
         int leader = stays
                 ? now.leader()
-                : Election.reassign(target, isr, r -> context.isReplicaOnline(r, partition))
+                : Election.reassign(target, isr, r -> context.canLead(r, partition))
                         .orElseThrow();
         return now.newLeaderAndIsr(leader, isr);
     }

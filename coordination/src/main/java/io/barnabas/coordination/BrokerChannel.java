@@ -24,7 +24,7 @@ public interface BrokerChannel {
     void removeBroker(int brokerId);
 
     /**
-     * Sends LeaderAndIsr, UpdateMetadata or StopReplica.
+     * Sends LeaderAndIsr, UpdateMetadata, StopReplica or OffsetForLeaderEpoch.
      *
      * @param version the version to encode with; a direct call may ignore it
      * @param onResponse called once with the broker's answer, on any thread

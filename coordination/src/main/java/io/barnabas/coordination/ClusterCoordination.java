@@ -1,8 +1,11 @@
 package io.barnabas.coordination;
 
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderlessPartition;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -33,9 +36,10 @@ public interface ClusterCoordination extends AutoCloseable {
      *
      * <p>After a lost session the broker registers again with a new epoch: see {@link SessionListener}.
      *
+     * @param start published in the same transaction
      * @return the broker epoch; fails with {@link CoordinationException}, whose message names the id, the address and the fix
      */
-    CompletableFuture<Long> registerBroker(BrokerRegistration registration);
+    CompletableFuture<Long> registerBroker(BrokerRegistration registration, BrokerStart start);
 
     /**
      * Announces other addresses of this broker, which is registered. Its epoch stays. Thread-safe. Retries while the store
@@ -68,6 +72,9 @@ public interface ClusterCoordination extends AutoCloseable {
      * @param changeTimeoutMs how long a change may wait for the store
      */
     AclStore aclStore(int changeTimeoutMs);
+
+    /** Reads the facts about a partition's election. Empty if the store has another leader epoch of the partition. */
+    CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition);
 
     /** Offsets of consumers that keep them in the store. */
     ConsumerOffsets consumerOffsets();

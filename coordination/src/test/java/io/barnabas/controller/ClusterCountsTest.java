@@ -50,7 +50,7 @@ class ClusterCountsTest {
         assertEquals(new ClusterCounts(2, 1, 2, 0, 1, NONE, NONE), counts(), "broker 2 leads t-0 still");
 
         transcript.alter(T0, 2, 1, 1, List.of(2, 1));
-        transcript.on(new ReplicaLeaderElection(Set.of(T0), false));
+        transcript.on(new ReplicaLeaderElection(Set.of(T0), false, Map.of()));
         assertEquals(new ClusterCounts(2, 1, 2, 0, 0, NONE, NONE), counts());
     }
 

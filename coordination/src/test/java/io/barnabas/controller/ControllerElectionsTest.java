@@ -46,7 +46,7 @@ class ControllerElectionsTest {
     private static String verdict(Transcript transcript, TopicPartition partition, boolean unclean) {
         var verdict = transcript
                 .controller()
-                .electionVerdicts(new ReplicaLeaderElection(Set.of(partition), unclean))
+                .electionVerdicts(new ReplicaLeaderElection(Set.of(partition), unclean, Map.of()))
                 .get(partition);
         return verdict == null ? "elected" : verdict.error() + " " + verdict.getMessage();
     }

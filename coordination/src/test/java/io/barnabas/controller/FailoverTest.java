@@ -29,7 +29,7 @@ class FailoverTest {
                     new LeaderAndIsr(replicas.get(i).get(0), replicas.get(i)));
         }
         var image = image(brokers(1, 2), List.of(topic(topic, replicas.toArray(new List<?>[0]))), states);
-        return transcript.only(new Startup(new ClusterState(7, image, Set.of(), running, Map.of(), true)));
+        return transcript.only(new Startup(Transcript.state(image, running, Transcript.APACHE_BROKERS)));
     }
 
     private FullStates fullStates() {
@@ -61,7 +61,7 @@ class FailoverTest {
 
     @Test
     void shouldPreferAReplicaThatOnlyLostItsSessionToALeaderThatHasRestarted() {
-        // Given: both have registered since the state was written, but the process of broker 2 is older
+        // Given: both have registered since the state was written, and only broker 2 would report an unclean start
         long later = Transcript.STATE_ZXID + 1;
         var image = image(
                 List.of(Transcript.broker(1, later), Transcript.broker(2, later + 1)),
@@ -70,7 +70,7 @@ class FailoverTest {
 
         // When
         String text = transcript.only(
-                new Startup(new ClusterState(7, image, Set.of(), Set.of(), Map.of(later + 1, 102L), true)));
+                new Startup(Transcript.state(image, Set.of(), new BrokerStarts(Map.of(2, 1), Set.of(), List.of()))));
 
         // Then
         assertEquals("connect 1\nconnect 2\nchange t-0 leader=2 epoch=1 isr=[2] by=7 from v0\n", text);

@@ -219,7 +219,7 @@ class KafkaControllerTest {
 
         // When
         String failure = transcript.on(new BrokerChange(brokers(2)));
-        String allowed = transcript.on(new UncleanLeaderElectionEnabled(Set.of("t", "other")));
+        String allowed = transcript.on(new UncleanLeaderElectionEnabled(Set.of("t", "other"), Map.of()));
 
         // Then
         assertEquals(
@@ -250,7 +250,7 @@ class KafkaControllerTest {
                 state(brokers(2), List.of(topic("t", List.of(1, 2))), Map.of(T0, new LeaderAndIsr(1, List.of(1))))));
 
         // When
-        transcript.on(new UncleanLeaderElectionEnabled(Set.of("t")));
+        transcript.on(new UncleanLeaderElectionEnabled(Set.of("t"), Map.of()));
 
         // Then
         assertEquals(
@@ -292,7 +292,7 @@ class KafkaControllerTest {
         older.setRegistration(alone, new PartitionRegistration(byOne, 6), 50);
 
         // When
-        t.on(new ControllerEvent.Startup(new ClusterState(7, older.apply(), Set.of(), Set.of(), Map.of(), true)));
+        t.on(new ControllerEvent.Startup(Transcript.state(older.apply(), Set.of(), Transcript.APACHE_BROKERS)));
 
         // Then
         assertEquals(new LeaderAndIsr(2, 1, List.of(2), LeaderAndIsr.RECOVERED, 1), leaderAndIsr(t, led));
@@ -452,7 +452,7 @@ class KafkaControllerTest {
         alter(transcript, 2, 1, 1, List.of(2, 1));
 
         // When
-        String text = transcript.on(new ReplicaLeaderElection(Set.of(T0), false));
+        String text = transcript.on(new ReplicaLeaderElection(Set.of(T0), false, Map.of()));
 
         // Then
         assertEquals(
@@ -462,7 +462,7 @@ class KafkaControllerTest {
                 Errors.ELECTION_NOT_NEEDED,
                 transcript
                         .controller()
-                        .electionVerdicts(new ReplicaLeaderElection(Set.of(T0), false))
+                        .electionVerdicts(new ReplicaLeaderElection(Set.of(T0), false, Map.of()))
                         .get(T0)
                         .error());
     }

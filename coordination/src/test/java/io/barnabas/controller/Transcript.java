@@ -8,6 +8,7 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -20,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,11 @@ import java.util.stream.Collectors;
  */
 final class Transcript {
     static final long STATE_ZXID = 1_000;
+
+    static final BrokerStarts APACHE_BROKERS = new BrokerStarts(Map.of(), Set.of(), List.of());
+
+    /** The configuration znodes. */
+    final Map<ConfigEntity, MinIsrSettings.Setting> configs = new HashMap<>();
 
     private final StringBuilder text = new StringBuilder();
     private KafkaController controller;
@@ -74,7 +81,11 @@ final class Transcript {
 
     static ClusterState state(
             List<BrokerRegistration> brokers, List<TopicAssignment> topics, Map<TopicPartition, LeaderAndIsr> states) {
-        return new ClusterState(7, image(brokers, topics, states), Set.of(), Set.of(), Map.of(), true);
+        return state(image(brokers, topics, states), Set.of(), APACHE_BROKERS);
+    }
+
+    static ClusterState state(MetadataImage image, Set<Integer> running, BrokerStarts starts) {
+        return new ClusterState(7, image, Set.of(), running, starts, Map.of(), 6, true);
     }
 
     /** The states were written by controller 6, after all brokers had registered. */
@@ -102,6 +113,10 @@ final class Transcript {
         Deque<ControllerEvent> events = new ArrayDeque<>(List.of(event));
         while (!events.isEmpty()) {
             Decision decision = controller.decide(events.removeFirst());
+            Map<ConfigEntity, MinIsrSettings.Setting> read = new HashMap<>(configs);
+            Set<ConfigEntity> sources = controller.tracker().sourcesFor(decision);
+            read.keySet().retainAll(sources);
+            decision = sources.isEmpty() ? decision : controller.tracker().track(decision, new MinIsrSettings(read));
             decision.records().forEach(this::write);
             decision.records().forEach(controller::replay);
             controller.effects(decision).forEach(this::write);

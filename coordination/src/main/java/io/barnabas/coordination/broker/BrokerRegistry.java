@@ -1,5 +1,7 @@
 package io.barnabas.coordination.broker;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationException;
@@ -12,8 +14,8 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
-import io.barnabas.coordination.znode.ReregistrationZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +55,7 @@ final class BrokerRegistry {
     private final ScheduledExecutorService timer;
     private volatile long brokerEpoch = BrokerRegistration.NO_EPOCH;
     private volatile long lastOwnEpoch = BrokerRegistration.NO_EPOCH;
-    private volatile long firstOwnEpoch = BrokerRegistration.NO_EPOCH;
+    private volatile @Nullable BrokerStart start;
     private volatile boolean waitedForExpiry;
     private volatile LongConsumer onVanished = epoch -> {};
 
@@ -94,14 +97,16 @@ final class BrokerRegistry {
         brokerEpoch = BrokerRegistration.NO_EPOCH;
     }
 
+    /** Registers this process for the first time. */
+    CompletableFuture<Long> register(BrokerRegistration registration, BrokerStart ofThisProcess) {
+        start = ofThisProcess;
+        return register(registration);
+    }
+
     CompletableFuture<Long> register(BrokerRegistration registration) {
         waitedForExpiry = false;
-        boolean again = firstOwnEpoch != BrokerRegistration.NO_EPOCH;
-        return Futures.createMissing(store, again ? ReregistrationZNode.FOLDERS : List.of())
-                .thenCompose(nothing ->
-                        attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1))
+        return attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1)
                 .thenApply(epoch -> {
-                    firstOwnEpoch = again ? firstOwnEpoch : epoch;
                     brokerEpoch = epoch;
                     lastOwnEpoch = epoch;
                     watch(registration.id(), epoch);
@@ -144,14 +149,17 @@ final class BrokerRegistry {
         }
         String path = BrokerIdZNode.path(registration.id());
         byte[] data = BrokerIdZNode.encode(registration);
-        List<Write> writes = new ArrayList<>(before);
-        if (firstOwnEpoch != BrokerRegistration.NO_EPOCH) {
-            writes.add(new Write.Create(ReregistrationZNode.createPath(firstOwnEpoch), null, true, true));
-        }
-        writes.add(Write.createEphemeral(path, data));
-        // Setting the data again in the same transaction returns the czxid. Apache's brokers do the same.
-        writes.add(Write.setData(path, data, 0));
-        return store.multi(writes)
+        boolean first = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
+        return Futures.createMissing(store, StartZNodes.FOLDERS)
+                .thenCompose(nothing -> StartZNodes.writes(store, registration.id(), requireNonNull(start), first))
+                .thenCompose(published -> {
+                    List<Write> writes = new ArrayList<>(before);
+                    writes.addAll(published);
+                    writes.add(Write.createEphemeral(path, data));
+                    // Setting the data again in the same transaction returns the czxid. Apache's brokers do the same.
+                    writes.add(Write.setData(path, data, 0));
+                    return store.multi(writes);
+                })
                 .handle((results, thrown) -> thrown == null
                         ? CompletableFuture.completedFuture(epoch(results))
                         : afterFailure(registration, attempt, MetadataStoreException.codeOf(thrown), thrown))

@@ -29,13 +29,17 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
+import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderlessPartition;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -118,8 +122,8 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
-    public CompletableFuture<Long> registerBroker(BrokerRegistration newRegistration) {
-        return registry.register(newRegistration).handle((epoch, thrown) -> {
+    public CompletableFuture<Long> registerBroker(BrokerRegistration newRegistration, BrokerStart start) {
+        return registry.register(newRegistration, start).handle((epoch, thrown) -> {
             if (thrown == null) {
                 registration = newRegistration;
                 return epoch;
@@ -179,6 +183,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public AclStore aclStore(int changeTimeoutMs) {
         return new StoreAclStore(store, environment.time(), timer, environment.metrics(), changeTimeoutMs);
+    }
+
+    @Override
+    public CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition) {
+        return StoredElections.read(store, partition);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.controller.BrokerStarts;
 import io.barnabas.controller.ClusterState;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.Futures;
@@ -11,17 +12,14 @@ import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
-import io.barnabas.coordination.znode.ReregistrationZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -56,14 +54,18 @@ final class ClusterReader {
     }
 
     /** Reads the brokers, the deletions, and what the mirror lacks. It sets no watches. */
-    CompletableFuture<ClusterState> readState(int controllerEpoch, TopicsMirror mirror) {
+    CompletableFuture<ClusterState> readState(int controllerEpoch, TopicsMirror mirror, DurabilityReader durability) {
         // Before the topics, so that every marked topic is known.
         CompletableFuture<List<String>> deletions = store.children(DeleteTopicsZNode.PARENT);
         CompletableFuture<List<BrokerRegistration>> brokers = ClusterView.liveBrokers(store);
-        CompletableFuture<Map<Long, Long>> firstEpochs = readFirstEpochs();
+        CompletableFuture<BrokerStarts> starts = brokers.thenCompose(durability::readAllStarts);
+        CompletableFuture<Integer> lastOwnEpoch = durability.swapOwnEpoch(controllerEpoch);
+        CompletableFuture<Map<String, Node>> eligibleNodes = durability.readEligibleNodes();
         CompletableFuture<List<TopicAssignment>> identified =
                 mirror.refreshAfter(deletions).thenCompose(nothing -> readTopics(withoutIds(mirror), name -> null));
-        return Futures.all(List.of(brokers, firstEpochs, identified))
+        var eligible = Futures.all(List.of(identified, eligibleNodes))
+                .thenComposeAsync(nothing -> durability.keepValid(eligibleNodes.join(), mirror.image()), thread);
+        return Futures.all(List.of(starts, lastOwnEpoch, eligible))
                 .thenApplyAsync(
                         nothing -> {
                             MetadataDelta delta = new MetadataDelta(mirror.image());
@@ -78,28 +80,12 @@ final class ClusterReader {
                                     delta.apply(),
                                     Set.copyOf(deletions.join()),
                                     running(brokers.join()),
-                                    firstEpochs.join(),
+                                    starts.join(),
+                                    eligible.join(),
+                                    lastOwnEpoch.join(),
                                     mirror.isComplete());
                         },
                         thread);
-    }
-
-    private CompletableFuture<Map<Long, Long>> readFirstEpochs() {
-        String parent = ReregistrationZNode.PARENT;
-        return Futures.optional(store.children(parent)).thenCompose(found -> {
-            List<String> names = found.orElse(List.of());
-            return store.getAll(names.stream().map(name -> parent + "/" + name).toList())
-                    .thenApply(nodes -> {
-                        Map<Long, Long> firstEpochs = new HashMap<>();
-                        for (int i = 0; i < names.size(); i++) {
-                            OptionalLong first = ReregistrationZNode.firstEpoch(names.get(i));
-                            nodes.get(i)
-                                    .ifPresent(node -> first.ifPresent(
-                                            epoch -> firstEpochs.put(node.stat().czxid(), epoch)));
-                        }
-                        return firstEpochs;
-                    });
-        });
     }
 
     private List<String> withoutIds(TopicsMirror mirror) {

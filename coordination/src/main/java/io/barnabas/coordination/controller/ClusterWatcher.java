@@ -1,6 +1,7 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.controller.BrokerStarts;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ControllerConfig;
@@ -14,6 +15,7 @@ import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.metadata.UncleanStart;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +44,7 @@ final class ClusterWatcher {
     private final BrokerProbe probe;
     private final TermContext term;
     private final ClusterReader reader;
+    private final DurabilityReader durability;
     private final MetadataStore store;
     /** The paths with a watch that has not fired. A second watch would double all later reads. */
     private final Set<String> watched = new HashSet<>();
@@ -50,17 +53,25 @@ final class ClusterWatcher {
     /** The registered brokers that do not answer the controller's requests. */
     private final Map<Integer, BrokerRegistration> unreachable = new TreeMap<>();
 
+    /** The unclean starts that have been submitted, and may not be deleted yet. */
+    private List<UncleanStart> marks = List.of();
+
     private int brokerReads;
     private int lastBrokerRead;
 
     ClusterWatcher(
-            ControllerConfig config, ControllerTerm.Dependencies dependencies, TermContext term, ClusterReader reader) {
+            ControllerConfig config,
+            ControllerTerm.Dependencies dependencies,
+            TermContext term,
+            ClusterReader reader,
+            DurabilityReader durability) {
         this.brokerId = config.brokerId();
         this.listenerName = config.interBrokerListenerName();
         this.probe = dependencies.probe();
         this.store = dependencies.store();
         this.term = term;
         this.reader = reader;
+        this.durability = durability;
     }
 
     /** Begins to follow the brokers, the names of the topics, and their deletions. */
@@ -125,17 +136,40 @@ final class ClusterWatcher {
             int read = ++brokerReads;
             term.read(
                     Futures.all(watches).thenCombine(ClusterView.brokers(store, ids), (nothing, found) -> found),
-                    brokers -> {
-                        // Reads that were repeated after a lost connection can end in another order.
-                        if (read > lastBrokerRead) {
-                            lastBrokerRead = read;
-                            if (!brokers.equals(registered)) {
-                                registered = brokers;
-                                submitBrokers();
-                            }
-                        }
-                    });
+                    brokers -> onRegistrations(read, brokers));
         });
+    }
+
+    private void onRegistrations(int read, List<BrokerRegistration> brokers) {
+        List<Integer> started = brokers.stream()
+                .filter(broker -> registered.stream().noneMatch(known -> isSameRegistration(known, broker)))
+                .map(BrokerRegistration::id)
+                .toList();
+        if (started.isEmpty()) {
+            onBrokersRead(read, brokers, null);
+        } else {
+            term.read(durability.readStarts(started, brokers), starts -> onBrokersRead(read, brokers, starts));
+        }
+    }
+
+    private void onBrokersRead(int read, List<BrokerRegistration> brokers, @Nullable BrokerStarts starts) {
+        // Reads can end in another order.
+        if (read < lastBrokerRead) {
+            return;
+        }
+        lastBrokerRead = read;
+        if (starts != null) {
+            List<UncleanStart> fresh = starts.unclean().stream()
+                    .filter(mark -> !marks.contains(mark))
+                    .toList();
+            marks = starts.unclean();
+            term.submit(new ControllerEvent.StartsPublished(
+                    new BrokerStarts(starts.minIsrDefaults(), starts.foreign(), fresh)));
+        }
+        if (!brokers.equals(registered)) {
+            registered = brokers;
+            submitBrokers();
+        }
     }
 
     private void submitBrokers() {

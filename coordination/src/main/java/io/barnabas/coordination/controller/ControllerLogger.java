@@ -1,10 +1,18 @@
 package io.barnabas.coordination.controller;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ControllerContext;
 import io.barnabas.controller.ControllerEvent;
+import io.barnabas.controller.ControllerRecord;
+import io.barnabas.controller.ReportedLog;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.UncleanStart;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +43,11 @@ final class ControllerLogger {
             LOG.info("{}Sending the full state to brokers {}", prefix, list(e.brokers()));
         } else if (event instanceof ControllerEvent.BrokerChange e) {
             onBrokers(prefix, e.liveBrokers(), known.liveOrShuttingDownBrokers());
+        } else if (event instanceof ControllerEvent.UncleanStarts e) {
+            LOG.info(
+                    "{}Brokers that have started after an unclean shutdown or with an empty log directory: {}",
+                    prefix,
+                    list(e.starts().stream().map(UncleanStart::brokerId).toList()));
         } else if (event instanceof ControllerEvent.ControlledShutdown e) {
             LOG.info("{}Shutting down broker {}", prefix, e.brokerId());
         } else if (event instanceof ControllerEvent.AutoPreferredReplicaLeaderElection) {
@@ -49,6 +62,54 @@ final class ControllerLogger {
         } else if (event instanceof ControllerEvent.LegacyReassignments e) {
             LOG.info("{}Reassignments in ZooKeeper: {}", prefix, new TreeMap<>(e.targets()));
         }
+    }
+
+    /** Logs waiting partitions, and elections from outside the complete in-sync replicas. Call before the replay. */
+    static void onElections(
+            int brokerId, ControllerEvent event, List<ControllerRecord> records, ControllerContext known) {
+        List<TopicPartition> waiting = new ArrayList<>();
+        for (ControllerRecord record : records) {
+            if (record instanceof ControllerRecord.PartitionChanged changed) {
+                TopicPartition partition = changed.partition();
+                int leader = changed.registration().leaderAndIsr().leader();
+                EligibleReplicas before = known.trust().eligible(partition);
+                String elected = "[Controller id={}] Elected broker {} for {}";
+                if (leader == LeaderAndIsr.NO_LEADER) {
+                    if (changed.eligible() != null
+                            && !changed.eligible().unverified().isEmpty()) {
+                        waiting.add(partition);
+                    }
+                } else if (changed.unclean()) {
+                    LOG.warn(elected + " in an unclean election. Records may be lost", brokerId, leader, partition);
+                } else if (before != null && before.unverified().contains(leader)) {
+                    LOG.warn(
+                            elected + ", although no replica is known to be complete. Possible data loss{}",
+                            brokerId,
+                            leader,
+                            partition,
+                            event instanceof ControllerEvent.LogsReported logs ? describe(logs, partition) : "");
+                } else if (before != null && before.eligible().contains(leader)) {
+                    LOG.info(elected + " from its eligible leader replicas", brokerId, leader, partition);
+                }
+            }
+        }
+        if (!waiting.isEmpty()) {
+            LOG.warn(
+                    "[Controller id={}] Partitions without a leader that have replicas which may have lost data: {}, such as"
+                            + " {}. If they stay so, kafka-doctor.sh --zookeeper says which brokers they wait for",
+                    brokerId,
+                    waiting.size(),
+                    waiting.get(0));
+        }
+    }
+
+    private static String describe(ControllerEvent.LogsReported logs, TopicPartition partition) {
+        return logs.reports().getOrDefault(partition, List.of()).stream()
+                .map(ReportedLog::end)
+                .map(end ->
+                        "broker " + end.brokerId() + " at offset " + end.endOffset() + " in epoch " + end.lastEpoch())
+                .sorted()
+                .collect(Collectors.joining(", ", ". The logs end on ", ""));
     }
 
     private static void onElection(String prefix, String type, Collection<?> partitions, String trigger) {

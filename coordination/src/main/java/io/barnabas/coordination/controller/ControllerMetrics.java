@@ -7,10 +7,8 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.controller.ClusterCounts;
-import io.barnabas.controller.ControllerContext;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.controller.ControllerRecord;
-import io.barnabas.metadata.LeaderAndIsr;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -119,17 +117,10 @@ final class ControllerMetrics {
         activity = ControllerActivity.IDLE;
     }
 
-    /** A change is about to be applied. */
-    void onRecord(ControllerContext context, ControllerRecord record) {
-        if (record instanceof ControllerRecord.PartitionChanged changed) {
-            int leader = changed.registration().leaderAndIsr().leader();
-            boolean unclean = leader != LeaderAndIsr.NO_LEADER
-                    && context.registration(changed.partition())
-                            .filter(known -> !known.leaderAndIsr().isr().contains(leader))
-                            .isPresent();
-            if (unclean) {
-                uncleanElections.mark();
-            }
+    /** A change is applied. */
+    void onRecord(ControllerRecord record) {
+        if (record instanceof ControllerRecord.PartitionChanged changed && changed.unclean()) {
+            uncleanElections.mark();
         }
     }
 

@@ -3,7 +3,6 @@ package io.barnabas.coordination.controller;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.controller.ControllerRecord;
-import io.barnabas.controller.ControllerRecord.NotificationsHandled.Kind;
 import io.barnabas.controller.ControllerRecord.Persisted;
 import io.barnabas.coordination.store.AssignmentWriter;
 import io.barnabas.coordination.store.FencedStore;
@@ -14,13 +13,16 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
 import io.barnabas.coordination.znode.IsrChangeNotificationZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PreferredReplicaElectionZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -50,9 +52,11 @@ final class ControllerRecordWriter {
     /**
      * Completes when all records are in the store. If it fails, some may still be there. Assignments are written first,
      * so that no state refers to a reassignment that the topic does not contain.
+     *
+     * @param tracked the partitions that have a znode with eligible replicas
      */
-    CompletableFuture<Void> write(List<Persisted> records) {
-        Writes writes = new Writes();
+    CompletableFuture<Void> write(List<Persisted> records, Set<TopicPartition> tracked) {
+        Writes writes = new Writes(tracked);
         records.forEach(record -> record.accept(writes));
         return writes.moves.isEmpty()
                 ? writes.writeOthers()
@@ -64,7 +68,15 @@ final class ControllerRecordWriter {
         private final List<CompletableFuture<?>> moves = new ArrayList<>();
         private final List<Supplier<CompletableFuture<?>>> others = new ArrayList<>();
         private final List<ControllerRecord.PartitionCreated> created = new ArrayList<>();
-        private final List<Write> changes = new ArrayList<>();
+
+        /** The writes of one partition share a transaction. */
+        private final List<List<Write>> changes = new ArrayList<>();
+
+        private final Set<TopicPartition> tracked;
+
+        Writes(Set<TopicPartition> tracked) {
+            this.tracked = tracked;
+        }
 
         @Override
         public void on(ControllerRecord.PartitionCreated record) {
@@ -73,11 +85,16 @@ final class ControllerRecordWriter {
 
         @Override
         public void on(ControllerRecord.PartitionChanged record) {
-            changes.add(change(record));
+            changes.add(change(record, tracked.contains(record.partition())));
         }
 
         @Override
         public void on(ControllerRecord.TopicRemoved record) {
+            List<String> eligible = tracked.stream()
+                    .filter(partition -> partition.topic().equals(record.topic()))
+                    .map(EligibleReplicasZNode::path)
+                    .toList();
+            Futures.chunks(eligible, RECORDS_PER_MULTI).forEach(this::delete);
             others.add(() -> removeTopic(record.topic()));
         }
 
@@ -114,16 +131,20 @@ final class ControllerRecordWriter {
             List<CompletableFuture<?>> writes = new ArrayList<>();
             others.forEach(write -> writes.add(write.get()));
             writes.add(createPartitions(created));
-            Futures.chunks(changes, RECORDS_PER_MULTI).forEach(chunk -> writes.add(fenced.multi(chunk)));
+            Futures.chunks(changes, RECORDS_PER_MULTI)
+                    .forEach(chunk -> writes.add(
+                            fenced.multi(chunk.stream().flatMap(List::stream).toList())));
             return Futures.all(writes);
         }
     }
 
     private static List<String> paths(ControllerRecord.NotificationsHandled handled) {
         return handled.names().stream()
-                .map(name -> handled.kind() == Kind.ISR_CHANGE
-                        ? IsrChangeNotificationZNode.path(name)
-                        : LogDirEventNotificationZNode.path(name))
+                .map(name -> switch (handled.kind()) {
+                    case ISR_CHANGE -> IsrChangeNotificationZNode.path(name);
+                    case LOG_DIR_EVENT -> LogDirEventNotificationZNode.path(name);
+                    case UNCLEAN_START -> UncleanStartZNode.path(name);
+                })
                 .toList();
     }
 
@@ -135,11 +156,23 @@ final class ControllerRecordWriter {
                 .thenApply(nothing -> identified);
     }
 
-    private static Write change(ControllerRecord.PartitionChanged record) {
-        return Write.setData(
+    private static List<Write> change(ControllerRecord.PartitionChanged record, boolean tracked) {
+        Write state = Write.setData(
                 TopicPartitionZNode.statePath(record.partition()),
                 TopicPartitionZNode.encode(record.registration()),
                 record.registration().leaderAndIsr().partitionEpoch());
+        EligibleReplicas eligible = record.eligible();
+        if (eligible == null && !tracked) {
+            return List.of(state);
+        }
+        // Any version: the version of the state protects both.
+        String path = EligibleReplicasZNode.path(record.partition());
+        if (eligible == null) {
+            return List.of(state, Write.delete(path, MetadataStore.ANY_VERSION));
+        }
+        byte[] data = EligibleReplicasZNode.encode(eligible);
+        return List.of(
+                state, tracked ? Write.setData(path, data, MetadataStore.ANY_VERSION) : Write.create(path, data));
     }
 
     private CompletableFuture<Void> createPartitions(List<ControllerRecord.PartitionCreated> created) {

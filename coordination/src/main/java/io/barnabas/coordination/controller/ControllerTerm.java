@@ -2,7 +2,9 @@ package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.controller.ClusterCounts;
 import io.barnabas.controller.ClusterState;
 import io.barnabas.controller.ControllerEffect;
@@ -11,6 +13,7 @@ import io.barnabas.controller.ControllerRecord;
 import io.barnabas.controller.Decision;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.controller.KafkaController;
+import io.barnabas.controller.ReportedLog;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.ConfigStore;
@@ -24,13 +27,14 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
 import io.barnabas.coordination.znode.FeatureZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ProducerIdBlock;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +43,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +77,7 @@ final class ControllerTerm {
     private final Consumer<String> resign;
     private final FencedStore fenced;
     private final ControllerRecordWriter writer;
+    private final DurabilityReader durability;
     private final InterBrokerProtocol protocol;
     private final Deque<Task> tasks = new ArrayDeque<>();
     private final Effects effects = new Effects();
@@ -80,6 +86,8 @@ final class ControllerTerm {
     private LoadedTerm term;
     private BrokerRequests requests;
     private FullStatePacer pacer;
+    private LogEndQueries logEnds;
+    private ElectionSettings electionSettings;
     /** The topics with which the term began, until their assignments are watched. */
     private List<String> unwatchedTopics = List.of();
 
@@ -130,6 +138,7 @@ final class ControllerTerm {
         this.resign = resign;
         this.fenced = new FencedStore(dependencies.store(), elected.epochVersion());
         this.writer = new ControllerRecordWriter(dependencies.store(), fenced);
+        this.durability = new DurabilityReader(dependencies.store(), fenced, events::put);
         this.protocol = InterBrokerProtocol.parse(config.interBrokerProtocolVersion());
         this.uncleanElection = new UncleanElectionConfig(
                 dependencies.configs(), config.brokerId(), config.uncleanLeaderElectionEnable());
@@ -151,10 +160,12 @@ final class ControllerTerm {
                 dependencies.time(),
                 events::put,
                 protocol.isTopicIdsSupported() ? this::identify : null);
-        watcher = new ClusterWatcher(config, dependencies, current, reader);
+        watcher = new ClusterWatcher(config, dependencies, current, reader, durability);
+        logEnds = new LogEndQueries(dependencies.channel(), current);
+        electionSettings = new ElectionSettings(current, uncleanElection, durability, logEnds);
         watching = false;
         fenced.createMissing(FeatureZNode.PATH, FeatureZNode.encodeEmpty())
-                .thenCombine(reader.readState(elected.controllerEpoch(), mirror), (nothing, state) -> state)
+                .thenCombine(reader.readState(elected.controllerEpoch(), mirror, durability), (nothing, state) -> state)
                 .whenComplete((state, thrown) -> current.execute(() -> begin(state, thrown)));
     }
 
@@ -186,6 +197,7 @@ final class ControllerTerm {
         unwatchedTopics = state.image().topicNames();
         tasks.addFirst(followUp(new ControllerEvent.Startup(state)));
         next();
+        electionSettings.checkMinIsr(Optional.empty());
         new AdminNodes(dependencies.store(), term).begin();
         if (config.rebalance().enable()) {
             rebalanceLater(FIRST_REBALANCE_MS);
@@ -239,21 +251,26 @@ final class ControllerTerm {
         return Optional.ofNullable(kafka);
     }
 
-    /** Called when unclean elections may have been enabled for one topic, or for all if it is empty. */
-    void onUncleanElectionConfigChanged(Optional<String> topic) {
+    /** Called when the configuration of one topic has changed, or of all if it is empty. */
+    void onConfigChanged(Optional<String> topic) {
         if (kafka != null) {
-            maybeElectUncleanly(kafka.uncleanElectionCandidates(topic));
+            electionSettings.onConfigChanged(topic);
         }
     }
 
-    private void maybeElectUncleanly(Collection<String> topics) {
-        if (topics.isEmpty()) {
-            return;
-        }
-        term.read(uncleanElection.enabled(topics), enabled -> {
-            if (!enabled.isEmpty()) {
-                submit(new ControllerEvent.UncleanLeaderElectionEnabled(enabled));
-            }
+    /** Returns for each partition why it has not been elected, or null. Null partitions stand for all. */
+    CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(
+            @Nullable Set<TopicPartition> partitions, boolean unclean) {
+        var reports = unclean && kafka != null
+                ? logEnds.forUncleanElection(
+                        partitions == null ? kafka.context().partitions() : partitions)
+                : CompletableFuture.completedFuture(Map.<TopicPartition, List<ReportedLog>>of());
+        return reports.thenCompose(logs -> {
+            var event = new ControllerEvent.ReplicaLeaderElection(partitions, unclean, logs);
+            return submit(event, decided -> {
+                var verdicts = decided.electionVerdicts(event);
+                return () -> verdicts;
+            });
         });
     }
 
@@ -277,6 +294,9 @@ final class ControllerTerm {
     }
 
     private void dropTasks() {
+        if (logEnds != null) {
+            logEnds.cancel();
+        }
         List<Task> dropped = new ArrayList<>(tasks);
         tasks.clear();
         dependencies.metrics().onDropped(dropped.size());
@@ -343,7 +363,20 @@ final class ControllerTerm {
         ControllerLogger.on(config.brokerId(), task.event(), kafka.context());
         Decision decision = kafka.decide(task.event());
         Supplier<?> answer = task.onDecide().apply(kafka);
-        write(task, decision, answer, decision.toPersist());
+        Set<ConfigEntity> sources = kafka.tracker().sourcesFor(decision);
+        if (sources.isEmpty()) {
+            write(task, decision, answer, decision.toPersist());
+            return;
+        }
+        await(task, durability.readMinIsr(sources), (settings, thrown) -> {
+            if (thrown == null) {
+                Decision tracked = kafka.tracker().track(decision, settings);
+                write(task, tracked, answer, tracked.toPersist());
+            } else {
+                task.answer().completeExceptionally(thrown);
+                reloadLater("a read failed: " + Futures.cause(thrown).getMessage());
+            }
+        });
     }
 
     /** Writes these records of the decision, and then applies it. */
@@ -352,7 +385,7 @@ final class ControllerTerm {
             apply(decision, answer, task);
             return;
         }
-        await(task, writer.write(records), (nothing, thrown) -> {
+        await(task, writer.write(records, kafka.context().trust().tracked()), (nothing, thrown) -> {
             if (thrown == null) {
                 reloadPauseMs = MIN_RELOAD_PAUSE_MS;
                 apply(decision, answer, task);
@@ -400,9 +433,8 @@ final class ControllerTerm {
     }
 
     private void apply(Decision decision, Supplier<?> answer, Task task) {
-        // The metrics read the state before the change. A read between two replays would build an image for each
-        // record.
-        decision.records().forEach(record -> dependencies.metrics().onRecord(kafka.context(), record));
+        ControllerLogger.onElections(config.brokerId(), task.event(), decision.records(), kafka.context());
+        decision.records().forEach(dependencies.metrics()::onRecord);
         decision.records().forEach(this::replay);
         kafka.effects(decision).forEach(effect -> effect.accept(effects));
         if (task.failures() > 0
@@ -480,7 +512,12 @@ final class ControllerTerm {
 
         @Override
         public void on(ControllerEffect.ReadUncleanElectionConfig read) {
-            maybeElectUncleanly(read.topics());
+            electionSettings.maybeElectUncleanly(read.topics());
+        }
+
+        @Override
+        public void on(ControllerEffect.CompareLogs compare) {
+            logEnds.compareCandidates(compare.partitions());
         }
     }
 

@@ -29,7 +29,7 @@ final class FailedWrite {
         WRITE_THE_REST,
         /** Somebody else has written a state: take over the {@link #states}, and decide the event again. */
         DECIDE_AGAIN,
-        /** Somebody else has created or deleted a state, or a reassignment has half begun on an outdated one. */
+        /** Somebody else has created or deleted a state, or has written one while more than states was half written. */
         READ_EVERYTHING
     }
 
@@ -37,7 +37,9 @@ final class FailedWrite {
     private final Map<TopicPartition, PartitionRegistration> states = new TreeMap<>();
     private boolean conflict;
     private boolean unexpected;
-    private boolean reassigns;
+
+    /** Whether the records write more than the states show: assignments or eligible replicas. */
+    private boolean writesMore;
 
     private FailedWrite(List<Persisted> records, Map<String, Node> nodes) {
         for (Persisted record : records) {
@@ -51,10 +53,11 @@ final class FailedWrite {
                 }
             } else if (record instanceof ControllerRecord.PartitionChanged changed) {
                 onChange(changed, node);
+                writesMore |= changed.eligible() != null;
             } else if (!(record instanceof ControllerRecord.TopicRemoved) || node != null) {
                 // These writes can be repeated. But without its mark, a topic of that name would be a new one.
                 unwritten.add(record);
-                reassigns |= record instanceof ControllerRecord.AssignmentChanged;
+                writesMore |= record instanceof ControllerRecord.AssignmentChanged;
             }
         }
     }
@@ -107,7 +110,7 @@ final class FailedWrite {
     }
 
     Remedy remedy() {
-        if (unexpected || (conflict && reassigns)) {
+        if (unexpected || (conflict && writesMore)) {
             return Remedy.READ_EVERYTHING;
         }
         return conflict ? Remedy.DECIDE_AGAIN : Remedy.WRITE_THE_REST;

@@ -181,13 +181,8 @@ public final class StoreController implements Controller {
     @Override
     public CompletableFuture<Map<TopicPartition, ApiException>> electLeaders(
             @Nullable Set<TopicPartition> partitions, boolean unclean) {
-        var event = new ControllerEvent.ReplicaLeaderElection(partitions, unclean);
         CompletableFuture<Optional<Map<TopicPartition, ApiException>>> answer = request(
-                Optional.empty(),
-                r -> r.submit(event, kafka -> {
-                    var verdicts = Optional.of(kafka.electionVerdicts(event));
-                    return () -> verdicts;
-                }));
+                Optional.empty(), r -> r.electLeaders(partitions, unclean).thenApply(Optional::of));
         return answer.thenApply(verdicts -> verdicts.orElseThrow(() -> new ApiException(Errors.NOT_CONTROLLER)));
     }
 
@@ -239,7 +234,7 @@ public final class StoreController implements Controller {
         boolean topic = entity.type().equals("topics");
         if (topic || entity.type().equals("brokers")) {
             Optional<String> name = topic ? Optional.of(entity.name()) : Optional.empty();
-            events.put(() -> inTerm(r -> r.onUncleanElectionConfigChanged(name)));
+            events.put(() -> inTerm(r -> r.onConfigChanged(name)));
         }
     }
 

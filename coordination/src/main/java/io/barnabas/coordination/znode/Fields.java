@@ -91,8 +91,15 @@ final class Fields {
     /** An object whose keys are numbers and whose values are lists of numbers; empty when it is not there. */
     Map<Integer, List<Integer>> integerLists(String name) {
         Map<Integer, List<Integer>> lists = new LinkedHashMap<>();
+        namedIntegerLists(name).forEach((key, list) -> lists.put(Integer.valueOf(key), list));
+        return lists;
+    }
+
+    /** An object whose values are lists of numbers; empty when it is not there. */
+    Map<String, List<Integer>> namedIntegerLists(String name) {
+        Map<String, List<Integer>> lists = new LinkedHashMap<>();
         if (object.get(name) instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> lists.put(Integer.valueOf(key.toString()), integers(value, name)));
+            map.forEach((key, value) -> lists.put(key.toString(), integers(value, name)));
         } else if (has(name)) {
             throw unreadable(name);
         }

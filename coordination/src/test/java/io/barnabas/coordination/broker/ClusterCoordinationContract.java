@@ -36,6 +36,7 @@ import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests brokers that share a store, from registration to shutdown. Runs with ZooKeeper and with the in-memory store. */
 abstract class ClusterCoordinationContract {
+    static final BrokerStart CLEAN = new BrokerStart(1, List.of());
+
     final RecordingBrokers brokers = new RecordingBrokers();
     final Set<String> answering = ConcurrentHashMap.newKeySet();
     final Set<String> refusing = ConcurrentHashMap.newKeySet();
@@ -113,7 +116,7 @@ abstract class ClusterCoordinationContract {
     }
 
     Controller startBroker(ClusterCoordination cluster, int id) {
-        Await.value(cluster.registerBroker(broker(id)));
+        Await.value(cluster.registerBroker(broker(id), CLEAN));
         return cluster.startController(new ControllerConfig(id, "PLAINTEXT", "3.9-IV0", true, false), brokers);
     }
 
@@ -221,7 +224,7 @@ abstract class ClusterCoordinationContract {
     void shouldRefuseTopicsWithKafkasTexts() {
         // Given
         ClusterCoordination cluster = join(connect(), RegistrationMemory.none());
-        Await.value(cluster.registerBroker(broker(0)));
+        Await.value(cluster.registerBroker(broker(0), CLEAN));
         TopicAdmin admin = cluster.topicAdmin();
         only(admin.createTopics(List.of(topic("a.b", 6, 1)), false));
 
@@ -463,7 +466,7 @@ abstract class ClusterCoordinationContract {
     void shouldRefuseABrokerIdThatAnotherLiveBrokerHas() {
         // Given
         ClusterCoordination holder = join(connect(), RegistrationMemory.none());
-        Await.value(holder.registerBroker(broker(0)));
+        Await.value(holder.registerBroker(broker(0), CLEAN));
         answering.add("host0:9092");
         EndPoint elsewhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "otherhost", 9093);
         BrokerRegistration sameId =
@@ -471,7 +474,7 @@ abstract class ClusterCoordinationContract {
 
         // When
         CompletableFuture<Long> second =
-                join(connect(), RegistrationMemory.none()).registerBroker(sameId);
+                join(connect(), RegistrationMemory.none()).registerBroker(sameId, CLEAN);
 
         // Then
         Throwable thrown = assertThrows(CompletionException.class, () -> Await.value(second))
@@ -513,14 +516,14 @@ abstract class ClusterCoordinationContract {
         // Given
         Memory memory = new Memory();
         ClusterCoordination original = join(connect(), memory);
-        Await.value(original.registerBroker(broker(0)));
+        Await.value(original.registerBroker(broker(0), CLEAN));
         answering.add("host0:9092");
         EndPoint elsewhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "otherhost", 9093);
         BrokerRegistration copy =
                 new BrokerRegistration(0, List.of(elsewhere), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH);
 
         // When
-        CompletableFuture<Long> second = join(connect(), memory).registerBroker(copy);
+        CompletableFuture<Long> second = join(connect(), memory).registerBroker(copy, CLEAN);
 
         // Then
         assertThrows(CompletionException.class, () -> Await.value(second));
@@ -530,11 +533,11 @@ abstract class ClusterCoordinationContract {
     void shouldWaitForAnUnprovenRegistrationToExpire() {
         // Given
         ClusterCoordination silent = join(connect(), RegistrationMemory.none());
-        Await.value(silent.registerBroker(broker(0)));
+        Await.value(silent.registerBroker(broker(0), CLEAN));
 
         // When
         CompletableFuture<Long> waiting =
-                join(connect(), RegistrationMemory.none()).registerBroker(broker(0));
+                join(connect(), RegistrationMemory.none()).registerBroker(broker(0), CLEAN);
         assertFalse(waiting.isDone());
         silent.close();
 

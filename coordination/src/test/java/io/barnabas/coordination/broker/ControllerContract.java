@@ -1,6 +1,8 @@
 package io.barnabas.coordination.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,12 +34,18 @@ import io.barnabas.coordination.store.FencedStore;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PreferredReplicaElectionZNode;
 import io.barnabas.coordination.znode.ReassignPartitionsZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LogEnd;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +54,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +65,8 @@ import org.junit.jupiter.api.Test;
  */
 abstract class ControllerContract {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
+    private static final String STATE = TopicPartitionZNode.statePath(T0);
+    private static final String ELIGIBLE = EligibleReplicasZNode.path(T0);
 
     final RecordingBrokers brokers = new RecordingBrokers();
     private final List<ClusterCoordination> started = new ArrayList<>();
@@ -72,7 +84,26 @@ abstract class ControllerContract {
     /** The result of every probe of a broker. */
     private volatile BrokerProbe.Finding finding = BrokerProbe.Finding.UNREACHABLE;
 
+    /** min.insync.replicas of the brokers that join from now on. */
+    private int minIsr = 1;
+
     private ClusterCoordination join(int id) {
+        return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1))));
+    }
+
+    private ClusterCoordination joinUnclean(int id) {
+        return join(id, new BrokerStart(minIsr, List.of(unclean("/a"), unclean("/b"))));
+    }
+
+    private static BrokerStart.LogDir clean(String path, long brokerEpoch) {
+        return new BrokerStart.LogDir(path, false, brokerEpoch, Set.of(T0));
+    }
+
+    private static BrokerStart.LogDir unclean(String path) {
+        return new BrokerStart.LogDir(path, true, -1, Set.of());
+    }
+
+    private ClusterCoordination join(int id, BrokerStart start) {
         metrics.put(id, new Metrics());
         CoordinationEnvironment environment = new CoordinationEnvironment(
                 Time.SYSTEM,
@@ -88,7 +119,8 @@ abstract class ControllerContract {
         clusters.put(id, cluster);
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host" + id, 9092 + id);
         Await.value(cluster.registerBroker(
-                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH)));
+                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
+                start));
         return cluster;
     }
 
@@ -225,7 +257,7 @@ abstract class ControllerContract {
         long epoch = clusters.get(1).brokerEpoch();
         write(store, Write.delete("/brokers/ids/1", MetadataStore.ANY_VERSION));
         Await.until("broker 1 is back", () -> clusters.get(1).brokerEpoch() > epoch);
-        join(0);
+        joinUnclean(0);
 
         // When
         clusters.get(2).startController(new ControllerConfig(2, "PLAINTEXT", "3.9-IV0", true, false), brokers);
@@ -233,6 +265,181 @@ abstract class ControllerContract {
         // Then
         Await.until("broker 1 leads alone", () -> text(store, "/brokers/topics/t/partitions/0/state")
                 .contains("\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1]"));
+    }
+
+    private Controller startController(int id) {
+        return clusters.get(id).startController(new ControllerConfig(id, "PLAINTEXT", "3.9-IV0", true, false), brokers);
+    }
+
+    private static void awaitState(MetadataStore store, int leader, String isr) {
+        Await.until("t-0 has leader " + leader + " and " + isr, () -> text(store, STATE)
+                .matches(".*\"leader\":" + leader + ",.*\"isr\":" + Pattern.quote(isr) + ".*"));
+    }
+
+    /** Broker 1 leaves, and then the leader 0, which was the controller. Nobody takes over yet. */
+    private MetadataStore withEligibleReplica() {
+        minIsr = 2;
+        controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(1).close();
+        awaitState(store, 0, "[0]");
+        clusters.get(0).close();
+        return store;
+    }
+
+    @Test
+    void shouldElectAReplicaThatAnEarlierControllerHasMadeEligible() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        assertEquals(
+                Await.value(store.get(STATE)).stat().mzxid(),
+                Await.value(store.get(ELIGIBLE)).stat().mzxid());
+        joinUnclean(0).close();
+        join(0);
+        join(1);
+
+        // When
+        Controller next = startController(2);
+
+        // Then
+        awaitState(store, 1, "[1]");
+        Await.until("the mark is deleted", () -> Await.value(store.children(UncleanStartZNode.PARENT))
+                .isEmpty());
+        assertEquals(
+                List.of(0),
+                EligibleReplicasZNode.decode(
+                                T0, Await.value(store.get(ELIGIBLE)).data())
+                        .unverified());
+        LeaderAndIsr now = TopicPartitionZNode.decode(
+                        T0, Await.value(store.get(STATE)).data(), 0)
+                .leaderAndIsr();
+        int version = Await.value(store.get(STATE)).stat().version();
+        assertEquals("NONE NONE", alter(next, 1, now.leaderEpoch(), version, List.of(1, 0)));
+        assertFalse(exists(store, ELIGIBLE));
+    }
+
+    @Test
+    void shouldDropEligibleReplicasIfAnotherControllerHasWrittenTheStateSince() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        write(store, Write.setData(STATE, Await.value(store.get(STATE)).data(), MetadataStore.ANY_VERSION));
+        join(1);
+
+        // When
+        startController(2);
+
+        // Then
+        Await.until("broker 1 has the full state", () -> Integer.valueOf(-1).equals(brokers.leader(1, "t", 0)));
+        assertEquals(
+                List.of(),
+                EligibleReplicasZNode.decode(
+                                T0, Await.value(store.get(ELIGIBLE)).data())
+                        .eligible());
+    }
+
+    @Test
+    void shouldAskTheCandidatesAndElectTheLongestLog() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        brokers.logEnds.putAll(Map.of(0, new LogEnd(0, 0, 400), 1, new LogEnd(1, 0, 1_000)));
+        startController(2);
+
+        // When
+        joinUnclean(0);
+        joinUnclean(1);
+
+        // Then
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldNotWaitForeverForASilentReplicaInAnUncleanElection() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        brokers.logEnds.put(1, new LogEnd(1, 0, 1_000));
+        joinUnclean(0);
+        joinUnclean(1);
+        Controller next = startController(2);
+        Await.until("t-0 has no leader", () -> Integer.valueOf(-1).equals(brokers.leader(2, "t", 0)));
+
+        // When
+        var errors = Await.value(next.electLeaders(Set.of(T0), true));
+
+        // Then
+        assertNull(errors.get(T0));
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldDeleteEligibleReplicasWhenTheMinimumIsLowered() {
+        // Given
+        minIsr = 2;
+        controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(1).close();
+        Await.until("broker 1 is eligible", () -> exists(store, ELIGIBLE));
+
+        // When
+        Await.value(clusters.get(2)
+                .configStore()
+                .alter(ConfigEntity.topic("t"), old -> Map.of("min.insync.replicas", "1")));
+
+        // Then
+        Await.until("no replica is eligible", () -> !exists(store, ELIGIBLE));
+    }
+
+    @Test
+    void shouldKeepOneMarkOfAnUncleanStartPerBroker() {
+        MetadataStore store = connect();
+        Supplier<List<String>> marks = () -> Await.value(store.children(UncleanStartZNode.PARENT)).stream()
+                .map(name -> text(store, UncleanStartZNode.path(name)))
+                .toList();
+        join(0).close();
+        assertEquals(List.of(), marks.get());
+
+        join(0, new BrokerStart(2, List.of(clean("/a", -1)))).close();
+        assertEquals(List.of(mark("/b", 1, "\"t\":[0]")), marks.get());
+
+        join(0, new BrokerStart(1, List.of(clean("/a", -1), unclean("/c"))));
+        assertEquals(List.of(mark("/c", 2, "")), marks.get());
+    }
+
+    private static String mark(String dir, int lastMinIsr, String intact) {
+        return "{\"version\":1,\"log_dirs\":[\"" + dir + "\"],\"last_min_insync_replicas\":" + lastMinIsr
+                + ",\"intact\":{" + intact + "}}";
+    }
+
+    @Test
+    void shouldNotTrustADirectoryThatWasShutDownBeforeTheLastRegistration() {
+        // Given
+        MetadataStore store = connect();
+        ClusterCoordination first = join(0, new BrokerStart(1, List.of(clean("/a", -1))));
+        BrokerStart asItWasLeft = new BrokerStart(1, List.of(clean("/a", first.brokerEpoch())));
+        first.close();
+        join(0, asItWasLeft).close();
+        assertEquals(List.of(), Await.value(store.children(UncleanStartZNode.PARENT)));
+
+        // When
+        join(0, asItWasLeft);
+
+        // Then
+        String name = Await.value(store.children(UncleanStartZNode.PARENT)).get(0);
+        assertEquals(mark("/a", 1, ""), text(store, UncleanStartZNode.path(name)));
+    }
+
+    @Test
+    void shouldDeleteTheProfileOfABrokerThatHasGoneBackToApacheKafka() {
+        // Given
+        controllerOfT();
+        MetadataStore store = connect();
+        byte[] registration = Await.value(store.get("/brokers/ids/1")).data();
+        clusters.get(1).close();
+
+        // When
+        write(store, Write.createEphemeral("/brokers/ids/1", registration));
+
+        // Then
+        Await.until("its profile is gone", () -> !exists(store, "/barnabas/brokers/1"));
     }
 
     private static void write(MetadataStore store, Write write) {

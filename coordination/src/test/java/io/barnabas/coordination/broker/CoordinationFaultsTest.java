@@ -22,6 +22,7 @@ import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,7 +118,8 @@ class CoordinationFaultsTest {
                 store, environment, new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "h" + id, 9092);
         Await.value(cluster.registerBroker(
-                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH)));
+                new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
+                new BrokerStart(1, List.of())));
         stores.add(store);
         clusters.add(cluster);
         controllers.add(

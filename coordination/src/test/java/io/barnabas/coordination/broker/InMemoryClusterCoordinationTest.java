@@ -12,6 +12,7 @@ import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
+import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -116,9 +117,10 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
     void shouldNoticeALostReplyWhenRegistering() {
         InMemoryMetadataStore store = connect();
         ClusterCoordination cluster = join(store, RegistrationMemory.none());
+        Await.value(Futures.createMissing(store, StartZNodes.FOLDERS));
         store.loseReplies(1);
 
-        long epoch = Await.value(cluster.registerBroker(broker(0)));
+        long epoch = Await.value(cluster.registerBroker(broker(0), CLEAN));
 
         assertEquals(epoch, Await.value(store.get("/brokers/ids/0")).stat().czxid());
         assertEquals(1, Await.value(store.get("/brokers/ids/0")).stat().version());

@@ -5,6 +5,8 @@ import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.LeaderAndIsrResponseData;
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrPartitionError;
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicError;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaResponseData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
@@ -15,9 +17,11 @@ import io.barnabas.controller.PartitionAndReplica;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EncodedUpdateMetadata;
+import io.barnabas.metadata.LogEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +41,9 @@ final class RecordingBrokers implements BrokerChannel {
 
     /** Replicas on failed directories. */
     final Set<PartitionAndReplica> failed = ConcurrentHashMap.newKeySet();
+
+    /** What each broker says about its logs. One without an entry does not answer. */
+    final Map<Integer, LogEnd> logEnds = new ConcurrentHashMap<>();
 
     /** Thrown by the next request, if it is set. */
     final AtomicReference<Error> nextError = new AtomicReference<>();
@@ -70,6 +77,10 @@ final class RecordingBrokers implements BrokerChannel {
         if (error != null) {
             throw error;
         }
+        if (request instanceof OffsetForLeaderEpochRequestData query) {
+            Optional.ofNullable(logEnds.get(brokerId)).ifPresent(end -> onResponse.accept(answer(end, query)));
+            return;
+        }
         synchronized (this) {
             // Like real brokers, ignore the requests of a former controller.
             if (epoch(request) < controllerEpochs.getOrDefault(brokerId, 0)) {
@@ -100,6 +111,20 @@ final class RecordingBrokers implements BrokerChannel {
         } else if (request instanceof StopReplicaRequestData) {
             onResponse.accept(new StopReplicaResponseData());
         }
+    }
+
+    private static OffsetForLeaderEpochResponseData answer(LogEnd end, OffsetForLeaderEpochRequestData query) {
+        OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
+        query.topics().forEach(topic -> answer.topics()
+                .add(new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
+                        .setTopic(topic.topic())
+                        .setPartitions(topic.partitions().stream()
+                                .map(asked -> new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                                        .setPartition(asked.partition())
+                                        .setLeaderEpoch(end.lastEpoch())
+                                        .setEndOffset(end.endOffset()))
+                                .toList())));
+        return answer;
     }
 
     /** Reports errors for the replicas in a failed directory of that broker. */

@@ -10,18 +10,11 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.controller.ClusterCounts;
-import io.barnabas.controller.ClusterState;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.controller.ControllerRecord;
-import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.controller.KafkaController;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.MetadataDelta;
-import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionRegistration;
-import io.barnabas.metadata.ReplicaAssignment;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -109,24 +102,11 @@ class ControllerMetricsTest {
     }
 
     @Test
-    void shouldCountElectionsOfReplicasThatWereNotInSync() {
-        // Given
-        KafkaController kafka = new KafkaController(1, "PLAINTEXT", InterBrokerProtocol.parse("3.9-IV0"), true);
-        LeaderAndIsr before = new LeaderAndIsr(LeaderAndIsr.NO_LEADER, List.of(1));
-        MetadataDelta known = new MetadataDelta(MetadataImage.EMPTY);
-        known.setAssignment(T0.topic(), T0.partition(), ReplicaAssignment.of(List.of(1, 2)));
-        known.setRegistration(T0, new PartitionRegistration(before, 7), 1);
-        kafka.replay(new ControllerRecord.StateLoaded(
-                new ClusterState(7, known.apply(), Set.of(), Set.of(), Map.of(), true)));
-
+    void shouldCountOnlyUncleanElections() {
         // When
-        for (LeaderAndIsr next : List.of(
-                before.newLeader(1),
-                before.newLeader(LeaderAndIsr.NO_LEADER),
-                before.newRecoveringLeaderAndIsr(2, List.of(2)))) {
-            controller.onRecord(
-                    kafka.context(), new ControllerRecord.PartitionChanged(T0, new PartitionRegistration(next, 7)));
-        }
+        PartitionRegistration next = new PartitionRegistration(new LeaderAndIsr(2, List.of(2)), 7);
+        controller.onRecord(new ControllerRecord.PartitionChanged(T0, next));
+        controller.onRecord(new ControllerRecord.PartitionChanged(T0, next, true, null));
 
         // Then
         Meter unclean = (Meter) metrics.get(name("ControllerStats", "UncleanLeaderElectionsPerSec"));

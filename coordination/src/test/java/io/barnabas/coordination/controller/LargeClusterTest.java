@@ -12,6 +12,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -100,7 +101,7 @@ class LargeClusterTest {
         cluster.start(0);
 
         // Then
-        assertTrue(requests.get(0) < 50, requests.get(0) + " requests");
+        assertTrue(requests.get(0) < 50 + 2 * EligibleReplicasZNode.BUCKETS.size(), requests.get(0) + " requests");
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.barnabas.coordination.broker.SystemEnvironment;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -113,8 +114,9 @@ class ZnodeAclsTest {
                 new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}))) {
             // When
             cluster.clusterId();
-            Await.value(cluster.registerBroker(new BrokerRegistration(
-                    0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH)));
+            Await.value(cluster.registerBroker(
+                    new BrokerRegistration(0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
+                    new BrokerStart(1, List.of())));
             cluster.startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), new NoBrokers());
             cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"));
             Await.until("a topic", () -> {

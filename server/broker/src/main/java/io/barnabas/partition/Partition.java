@@ -338,6 +338,13 @@ public final class Partition {
         return readableLog(currentLeaderEpoch, leaderOnly).endOffsetForEpoch(leaderEpoch);
     }
 
+    /** The leader epoch of the last batch, -1 if there is none, and the log end offset. Followers answer too. */
+    public EpochEndOffset logEnd(int currentLeaderEpoch) {
+        PartitionLog current = readableLog(currentLeaderEpoch, false);
+        long end = current.logEndOffset();
+        return new EpochEndOffset(end > current.logStartOffset() ? current.epochForOffset(end - 1) : -1, end);
+    }
+
     /** The producers in this replica's state (DescribeProducers, KIP-664). */
     public List<ProducerStateEntry> activeProducers() {
         return readableLog(-1, false).activeProducers();

@@ -11,6 +11,7 @@ import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
@@ -61,12 +62,13 @@ import java.util.concurrent.TimeUnit;
  * requests, keeps replicas, runs the {@link BrokerFeatures}, and may become the controller. {@link KafkaServer}
  * runs it on the real machine. The simulation runs a whole cluster of them on one thread.
  *
- * <p>Order of use: the constructor, {@link #handlers} for the receiver of requests, the registration of the broker,
+ * <p>Order of use: the constructor, {@link #handlers} for the receiver of requests, {@link #register},
  * {@link #start}.
  */
 public final class Broker {
     private final int brokerId;
     private final KafkaConfig config;
+    private final int fileMinIsr;
     private final DynamicBrokerConfig dynamicConfig;
     private final ReplicationQuotas quotas;
     private final StoredClientQuotas clientQuotas;
@@ -91,6 +93,7 @@ public final class Broker {
     public Broker(int brokerId, String clusterId, BrokerConfigs brokerConfigs, BrokerPorts ports) {
         this.brokerId = brokerId;
         this.config = brokerConfigs.effective();
+        this.fileMinIsr = brokerConfigs.fileConfig().minInsyncReplicas();
         this.ports = ports;
         BrokerExecutors executors = ports.executors();
         this.dynamicConfig = new DynamicBrokerConfig(brokerId, brokerConfigs, executors.scheduler());
@@ -264,6 +267,14 @@ public final class Broker {
     /** Reads the quotas of clients and follows their changes. Completed when they apply: clients must wait for that. */
     public CompletableFuture<Void> loadClientQuotas() {
         return clientQuotas.start();
+    }
+
+    /** Registers this broker, and publishes with it whether it may have lost records. Completes with the broker epoch. */
+    public CompletableFuture<Long> register(BrokerRegistration registration) {
+        List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
+                .map(dir -> new BrokerStart.LogDir(dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact()))
+                .toList();
+        return ports.coordination().registerBroker(registration, new BrokerStart(fileMinIsr, dirs));
     }
 
     /** Takes part in controller elections and starts periodic tasks. Call once, when the broker is registered. */

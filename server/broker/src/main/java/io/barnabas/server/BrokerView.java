@@ -2,13 +2,17 @@ package io.barnabas.server;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.storage.log.LogDir;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +23,7 @@ import java.util.function.Supplier;
  * @param logDirs its log directories
  * @param isReady whether it is registered in ZooKeeper and serves clients
  * @param slowRequests the last ones, beginning with the newest
+ * @param storedElection see {@link io.barnabas.coordination.ClusterCoordination#storedElection}
  */
 public record BrokerView(
         int brokerId,
@@ -30,4 +35,5 @@ public record BrokerView(
         Collection<LogDir> logDirs,
         BooleanSupplier isReady,
         Supplier<List<SlowRequest>> slowRequests,
+        Function<LeaderlessPartition, CompletableFuture<Optional<LeaderlessPartition.Stored>>> storedElection,
         Time time) {}

@@ -229,6 +229,7 @@ public final class KafkaServer {
                 logManager.logDirs(),
                 () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH,
                 monitoring::slowRequests,
+                coordination::storedElection,
                 time);
     }
 
@@ -266,7 +267,7 @@ public final class KafkaServer {
         long limitMs = config.zooKeeper().sessionTimeoutMs()
                 + (long) config.zooKeeper().connectionTimeoutMs();
         try {
-            long epoch = coordination.registerBroker(registration).get(limitMs, TimeUnit.MILLISECONDS);
+            long epoch = broker.register(registration).get(limitMs, TimeUnit.MILLISECONDS);
             LOG.debug("Registered with broker epoch {}", epoch);
         } catch (ExecutionException | CompletionException e) {
             throw new StartupException(e.getCause().getMessage(), e.getCause());
@@ -384,7 +385,10 @@ public final class KafkaServer {
             broker.replicaManager().checkpointHighWatermarks();
         }
         if (logManager != null) {
-            logManager.shutdown(coordination.brokerEpoch());
+            if (coordination.lastBrokerEpoch() == BrokerRegistration.NO_EPOCH) {
+                logManager.keepUncleanDirs();
+            }
+            logManager.shutdown(coordination.lastBrokerEpoch());
         }
     }
 

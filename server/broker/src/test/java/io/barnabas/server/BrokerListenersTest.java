@@ -14,6 +14,7 @@ import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
@@ -76,7 +77,9 @@ class BrokerListenersTest {
         server.bind();
         List<EndPoint> endPoints = Listeners.advertised(CONFIG, server::boundPort);
         coordination
-                .registerBroker(new BrokerRegistration(1, endPoints, Optional.empty(), -1, 0, -1))
+                .registerBroker(
+                        new BrokerRegistration(1, endPoints, Optional.empty(), -1, 0, -1),
+                        new BrokerStart(1, List.of()))
                 .join();
         server.enableRequestProcessing();
         listeners.follow(new DynamicBrokerConfig(1, BrokerConfigs.of(CONFIG), Runnable::run), server);

@@ -3,11 +3,13 @@ package io.barnabas.server.controlplane;
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.EncodedUpdateMetadata;
+import io.barnabas.server.replica.EpochEndOffsets;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,7 +34,7 @@ public final class LocalBroker {
     }
 
     /**
-     * Carries out LeaderAndIsr, UpdateMetadata or StopReplica.
+     * Carries out LeaderAndIsr, UpdateMetadata, StopReplica or the query for log ends.
      *
      * @param version the version of the request and its response
      * @param onDone the answer, on the executing thread
@@ -91,6 +93,9 @@ public final class LocalBroker {
         }
         if (request instanceof StopReplicaRequestData stopReplica) {
             return replicaManager.stopReplica(stopReplica);
+        }
+        if (request instanceof OffsetForLeaderEpochRequestData logEnds) {
+            return EpochEndOffsets.answer(replicaManager, logEnds, topic -> true);
         }
         throw new IllegalArgumentException("not an order of the controller: " + request.getClass());
     }

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
@@ -32,6 +33,11 @@ public class LogManagerLogs implements PartitionLogs {
     public LogManagerLogs(LogManager logManager, TopicOverrides overrides) {
         this.logManager = logManager;
         this.overrides = overrides;
+    }
+
+    @Override
+    public List<LogDirAtStart> atStart() {
+        return logManager.atStart();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public interface PartitionLogs {
             this(sizeInBytes, logEndOffset, future, 0);
         }
     }
+
+    /** Which directories were shut down cleanly before this start. */
+    List<LogDirAtStart> atStart();
 
     /** Reads in advance the settings that are needed to create logs of these topics. May block briefly. */
     void prepare(Set<String> topics);

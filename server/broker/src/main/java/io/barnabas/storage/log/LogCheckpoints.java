@@ -103,6 +103,11 @@ final class LogCheckpoints {
         new OffsetCheckpointFile(dir.path(), OffsetCheckpointFile.CLEANER).createIfMissing();
     }
 
+    /** The partitions that have a recovery point in the file. */
+    Set<TopicPartition> partitions() {
+        return recoveryPoints.written.keySet();
+    }
+
     LogLoader.Checkpoint checkpoint(TopicPartition tp, boolean hadCleanShutdown) {
         return new LogLoader.Checkpoint(
                 recoveryPoints.of(tp), logStartOffsets.of(tp), highWatermarks.of(tp), hadCleanShutdown);

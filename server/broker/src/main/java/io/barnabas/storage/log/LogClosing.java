@@ -65,7 +65,7 @@ final class LogClosing {
         checkpoints.writeLogStartOffsets(() -> open);
         checkpoints.writeHighWatermarks(() -> open);
         if (loading.isSettled(directory)) {
-            new CleanShutdownFile(dir.path()).write(brokerEpoch);
+            new CleanShutdownFile(dir.path()).write(brokerEpoch < 0 ? directory.brokerEpoch() : brokerEpoch);
         } else {
             int left = loading.unloaded(dir).size();
             LOG.info("{} logs in {} are not recovered yet. The next start continues", left, dir);

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
+import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +24,8 @@ final class LogDirLoader {
     private final boolean clean;
     private final List<TopicPartition> found = new ArrayList<>();
     private final List<Path> deleted = new ArrayList<>();
+    private long brokerEpoch = -1;
+    private boolean lacksLogs;
 
     LogDirLoader(LogDir dir, LogCheckpoints checkpoints) {
         this.dir = dir;
@@ -36,6 +40,20 @@ final class LogDirLoader {
     /** True if the last broker here stopped cleanly. */
     boolean hadCleanShutdown() {
         return clean;
+    }
+
+    /** See {@link LogDirAtStart#mayHaveLost}. */
+    boolean mayHaveLost() {
+        return !clean || lacksLogs;
+    }
+
+    LogDirAtStart atStart() {
+        return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, clean ? Set.copyOf(found) : Set.of());
+    }
+
+    /** The epoch in the marker of the last clean shutdown; -1 if there is none. */
+    long brokerEpoch() {
+        return brokerEpoch;
     }
 
     /** The partitions whose logs are here. */
@@ -59,8 +77,12 @@ final class LogDirLoader {
 
     /** Reads the checkpoints and lists the directory. From here on a crash leads to a recovery. */
     void find() throws IOException {
+        brokerEpoch = new CleanShutdownFile(dir.path()).brokerEpoch();
+        // "rm -rf DIR/*" leaves the marker, because its name begins with a dot.
+        boolean emptied = !Files.exists(dir.path().resolve(OffsetCheckpointFile.RECOVERY_POINT));
         checkpoints.read();
         list();
+        lacksLogs = emptied || !Set.copyOf(found).containsAll(checkpoints.partitions());
         if (found.isEmpty()) {
             LOG.info("No logs found to be loaded in {}", dir);
         } else if (clean) {

@@ -187,6 +187,20 @@ final class LogLoading {
         return complete || directory.hadCleanShutdown() && !incomplete.contains(directory.dir());
     }
 
+    /** An offline directory says nothing: its replicas cannot lead. */
+    LogDirAtStart atStart(LogDir dir) {
+        return directories.stream()
+                .filter(directory -> directory.dir() == dir)
+                .map(LogDirLoader::atStart)
+                .findFirst()
+                .orElse(new LogDirAtStart(dir.toString(), false, -1, Set.of()));
+    }
+
+    /** Directories that may have lost records will not count as {@link #isSettled settled}. */
+    void keepUnclean() {
+        directories.stream().filter(LogDirLoader::mayHaveLost).forEach(unclean -> incomplete.add(unclean.dir()));
+    }
+
     List<LogDirLoader> directories() {
         return directories;
     }

@@ -179,6 +179,18 @@ public final class LogManager implements AutoCloseable {
         tasks.start(this);
     }
 
+    /** Call after {@link #startLoading}. */
+    public List<LogDirAtStart> atStart() {
+        return dirs.all().stream().map(loading::atStart).toList();
+    }
+
+    /** The controller has not been told of this start. So directories that were not shut down cleanly must stay so. */
+    public void keepUncleanDirs() {
+        if (loading != null) {
+            loading.keepUnclean();
+        }
+    }
+
     /** Takes over logs that are loaded. */
     private final class LoadingListener implements LogLoading.Listener {
         @Override
@@ -565,7 +577,7 @@ public final class LogManager implements AutoCloseable {
     /**
      * Flushes and closes all logs, and records the clean shutdown.
      *
-     * @param brokerEpoch the epoch to record, -1 with ZooKeeper
+     * @param brokerEpoch of the last registration; -1 keeps the one of the previous clean shutdown
      */
     public synchronized void shutdown(long brokerEpoch) {
         LOG.info("Shutting down.");

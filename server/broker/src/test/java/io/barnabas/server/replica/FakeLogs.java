@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.InMemoryLog;
+import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,11 @@ final class FakeLogs implements PartitionLogs {
 
     /** If set, the log of every partition. */
     PartitionLog given;
+
+    @Override
+    public List<LogDirAtStart> atStart() {
+        return List.of();
+    }
 
     @Override
     public void prepare(Set<String> topics) {

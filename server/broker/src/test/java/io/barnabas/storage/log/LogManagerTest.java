@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,58 @@ class LogManagerTest {
     private void append(UnifiedLog log, int batches) {
         for (int i = 0; i < batches; i++) {
             fixture.append(log, 1, 100);
+        }
+    }
+
+    @Test
+    void shouldReportAnUncleanDirectoryUntilTheControllerHasBeenTold() throws IOException {
+        // Given
+        Path clean = root.resolve("clean");
+        Path added = root.resolve("added");
+        LogManager first = started(clean);
+        first.getOrCreateLog(TP, Optional.empty());
+        first.shutdown(5L);
+        var expected = List.of(
+                new LogDirAtStart(clean.toString(), false, 5, Set.of(TP)),
+                new LogDirAtStart(added.toString(), true, -1, Set.of()));
+
+        // When: a broker stops before it has registered
+        LogManager unregistered = started(clean, added);
+        assertEquals(expected, unregistered.atStart());
+        unregistered.keepUncleanDirs();
+        unregistered.shutdown(-1L);
+
+        // Then
+        LogManager registered = started(clean, added);
+        assertEquals(expected, registered.atStart());
+        registered.shutdown(7L);
+        try (LogManager next = started(clean, added)) {
+            assertEquals(
+                    new LogDirAtStart(added.toString(), false, 7, Set.of()),
+                    next.atStart().get(1));
+        }
+    }
+
+    @Test
+    void shouldReportLogsThatWereDeletedAfterACleanStop() throws IOException {
+        TopicPartition other = new TopicPartition("other", 0);
+        LogManager first = started();
+        first.getOrCreateLog(TP, Optional.empty());
+        first.getOrCreateLog(other, Optional.empty());
+        first.shutdown(5L);
+
+        LocalLog.deleteTree(root.resolve("other-0"));
+        LogManager second = started();
+        assertEquals(List.of(new LogDirAtStart(root.toString(), true, 5, Set.of(TP))), second.atStart());
+        second.shutdown(6L);
+
+        for (String name : names()) {
+            if (!name.startsWith(".")) {
+                LocalLog.deleteTree(root.resolve(name));
+            }
+        }
+        try (LogManager third = started()) {
+            assertEquals(List.of(new LogDirAtStart(root.toString(), true, 6, Set.of())), third.atStart());
         }
     }
 

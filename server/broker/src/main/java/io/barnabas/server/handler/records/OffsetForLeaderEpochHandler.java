@@ -5,18 +5,15 @@ import static io.barnabas.server.handler.ErrorResponses.forEach;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
-import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
-import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
-import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.replica.EpochEndOffsets;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.function.Predicate;
 
@@ -45,20 +42,7 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
 
     @Override
     public void handle(RequestContext context, OffsetForLeaderEpochRequestData request) {
-        OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
-        Predicate<String> allowed = allowed(context, request);
-        for (OffsetForLeaderTopic topic : request.topics()) {
-            OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            response.topics().add(result);
-            for (OffsetForLeaderPartition partition : topic.partitions()) {
-                result.partitions()
-                        .add(
-                                allowed.test(topic.topic())
-                                        ? answer(topic.topic(), partition)
-                                        : failed(partition, Errors.TOPIC_AUTHORIZATION_FAILED));
-            }
-        }
-        context.respond(response);
+        context.respond(EpochEndOffsets.answer(replicaManager, request, allowed(context, request)));
     }
 
     @Override
@@ -83,27 +67,5 @@ public final class OffsetForLeaderEpochHandler implements RequestHandler<OffsetF
         }
         return Permissions.allowed(
                 context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), OffsetForLeaderTopic::topic);
-    }
-
-    private static EpochEndOffset failed(OffsetForLeaderPartition asked, Errors error) {
-        return new EpochEndOffset()
-                .setPartition(asked.partition())
-                .setErrorCode(error.code())
-                .setLeaderEpoch(-1)
-                .setEndOffset(INVALID_OFFSET);
-    }
-
-    private EpochEndOffset answer(String topic, OffsetForLeaderPartition asked) {
-        try {
-            var end = replicaManager
-                    .partition(topic, asked.partition())
-                    .endOffsetForLeaderEpoch(asked.currentLeaderEpoch(), asked.leaderEpoch(), true);
-            return new EpochEndOffset()
-                    .setPartition(asked.partition())
-                    .setLeaderEpoch(end.epoch())
-                    .setEndOffset(end.endOffset());
-        } catch (ApiException e) {
-            return failed(asked, e.error());
-        }
     }
 }

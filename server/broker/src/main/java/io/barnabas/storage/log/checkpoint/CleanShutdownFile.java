@@ -4,6 +4,8 @@ import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The file {@code .kafka_cleanshutdown} of a log directory. If it exists, the last shutdown was clean and no recovery
@@ -11,6 +13,8 @@ import java.nio.file.Path;
  */
 public final class CleanShutdownFile {
     public static final String NAME = ".kafka_cleanshutdown";
+
+    private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\":(\\d{1,18})\\b");
 
     private final AtomicFile file;
 
@@ -22,10 +26,17 @@ public final class CleanShutdownFile {
         return Files.exists(file.file());
     }
 
+    /** The broker epoch in the marker; -1 if there is none. */
+    public long brokerEpoch() throws IOException {
+        String text = file.read();
+        Matcher epoch = BROKER_EPOCH.matcher(text == null ? "" : text);
+        return epoch.find() ? Long.parseLong(epoch.group(1)) : -1;
+    }
+
     /**
      * Writes the marker.
      *
-     * @param brokerEpoch the broker's epoch; -1 with ZooKeeper, where it changes with each registration
+     * @param brokerEpoch of the broker's last registration (KIP-966). Apache's brokers write -1 with ZooKeeper
      */
     public void write(long brokerEpoch) throws IOException {
         file.write("{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}", true);

@@ -1,0 +1,191 @@
+package io.barnabas.controller;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.controller.ControllerRecord.PartitionChanged;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionRegistration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the {@link EligibleReplicas} to every change of a partition, whichever rule has decided it. That needs the leader's
+ * min.insync.replicas, which the caller reads between the decision and its write.
+ *
+ * <p>No other rule needs the setting, because a partition first loses its leader, and only then gets one from outside the
+ * in-sync set. So such an election never rests on a value that was read while a leader could still commit.
+ */
+public final class EligibleReplicaTracker {
+    private final ControllerContext context;
+    private final ReplicaTrust trust;
+
+    EligibleReplicaTracker(ControllerContext context) {
+        this.context = context;
+        this.trust = context.trust();
+    }
+
+    /** The configuration that {@link #track} needs. If it is empty, the decision is complete as it is. */
+    public Set<ConfigEntity> sourcesFor(Decision decision) {
+        Set<ConfigEntity> sources = new LinkedHashSet<>();
+        for (ControllerRecord record : decision.records()) {
+            if (record instanceof PartitionChanged changed) {
+                LeaderAndIsr next = changed.registration().leaderAndIsr();
+                int replicas = context.replicas(changed.partition()).size();
+                if (replicas > 1 && (!next.hasLeader() || next.isr().size() < replicas)) {
+                    addSources(changed.partition(), lastLeader(changed.partition()), sources);
+                    addSources(changed.partition(), next.leader(), sources);
+                }
+            }
+        }
+        return sources;
+    }
+
+    /** The configuration that {@link ControllerEvent.MinIsrChanged} needs for these partitions. */
+    public Set<ConfigEntity> sourcesFor(Collection<TopicPartition> partitions) {
+        Set<ConfigEntity> sources = new LinkedHashSet<>();
+        partitions.forEach(partition -> addSources(partition, lastLeader(partition), sources));
+        return sources;
+    }
+
+    private void addSources(TopicPartition partition, int leader, Set<ConfigEntity> sources) {
+        if (trust.isOurs(leader)) {
+            sources.addAll(MinIsrSettings.sources(partition.topic(), leader));
+        }
+    }
+
+    /** The same decision, with the eligible replicas in its records. */
+    public Decision track(Decision decision, MinIsrSettings settings) {
+        Map<TopicPartition, List<Integer>> reassigned = newReplicas(decision);
+        List<ControllerRecord> records = new ArrayList<>(decision.records());
+        records.replaceAll(record -> record instanceof PartitionChanged changed && !changed.unclean()
+                ? track(changed, reassigned.get(changed.partition()), settings)
+                : record);
+        return new Decision(records, decision.notices(), decision.followUps());
+    }
+
+    /** Adds the election for the partitions that a decision leaves without a leader. */
+    public Decision withElections(Decision decision) {
+        Set<TopicPartition> leaderless = new TreeSet<>();
+        for (ControllerRecord record : decision.records()) {
+            if (record instanceof PartitionChanged changed
+                    && !changed.registration().leaderAndIsr().hasLeader()
+                    && !context.online(context.replicas(changed.partition()), changed.partition())
+                            .isEmpty()) {
+                leaderless.add(changed.partition());
+            }
+        }
+        return leaderless.isEmpty()
+                ? decision
+                : new Decision(List.of(), List.of(), List.of(new ControllerEvent.PartitionsLeaderless(leaderless)))
+                        .and(decision);
+    }
+
+    private static Map<TopicPartition, List<Integer>> newReplicas(Decision decision) {
+        Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
+        for (ControllerRecord record : decision.records()) {
+            if (record instanceof ControllerRecord.AssignmentChanged changed) {
+                changed.partitions()
+                        .forEach((index, next) ->
+                                replicas.put(new TopicPartition(changed.topic(), index), next.replicas()));
+            } else if (record instanceof ControllerRecord.ReassignmentCompleting completing) {
+                replicas.put(completing.partition(), completing.target());
+            }
+        }
+        return replicas;
+    }
+
+    /** @param reassignedTo the replicas after the decision, or null if it leaves them alone */
+    private PartitionChanged track(
+            PartitionChanged changed, @Nullable List<Integer> reassignedTo, MinIsrSettings settings) {
+        TopicPartition partition = changed.partition();
+        LeaderAndIsr now = state(partition);
+        LeaderAndIsr next = changed.registration().leaderAndIsr();
+        List<Integer> replicas = reassignedTo == null ? context.replicas(partition) : reassignedTo;
+        int leader = next.hasLeader() ? next.leader() : lastLeader(partition);
+        EligibleReplicas known = trust.eligible(partition);
+        // Without a leader the setting has no effect, so it must not open the way for a replica that has lost data.
+        int minIsr = known != null && !now.hasLeader() && !next.hasLeader()
+                ? Math.min(known.minIsr(), replicas.size())
+                : minIsr(partition, leader, replicas, settings);
+        if (minIsr == 1 && !next.hasLeader() && reassignedTo == null && context.isReplicaPresent(leader, partition)) {
+            // It was deposed for its unclean start. But nothing is promised, so there is nobody to wait for.
+            return now.hasLeader() ? changed.with(now.newEpoch(), null) : changed;
+        }
+        if (minIsr == 1 || (next.hasLeader() && next.isr().size() >= minIsr)) {
+            return changed;
+        }
+        boolean doubtful = known != null
+                && (reassignedTo != null || (now.hasLeader() && mayHaveBeenLowered(partition, known, settings)));
+        List<Integer> eligible = new ArrayList<>();
+        List<Integer> unverified = new ArrayList<>();
+        for (int replica : candidates(partition, replicas, settings)) {
+            if (next.isr().contains(replica)) {
+                if (!next.hasLeader() && trust.isUnverified(replica, partition)) {
+                    unverified.add(replica);
+                }
+            } else if (trust.isOurs(replica)
+                    && !trust.isUnverified(replica, partition)
+                    && (!doubtful || now.isr().contains(replica))) {
+                eligible.add(replica);
+            } else {
+                unverified.add(replica);
+            }
+        }
+        int version = settings.version(partition.topic(), leader);
+        return next.hasLeader() && eligible.isEmpty() && unverified.isEmpty()
+                ? changed
+                : changed.with(next, new EligibleReplicas(leader, minIsr, version, eligible, unverified));
+    }
+
+    /** The replicas that had every committed record, unless they have lost some since. */
+    private List<Integer> candidates(TopicPartition partition, List<Integer> replicas, MinIsrSettings settings) {
+        LeaderAndIsr now = state(partition);
+        EligibleReplicas known = trust.eligible(partition);
+        // With a lower minimum, the leader has gone on to commit records without the others.
+        return known == null || (now.hasLeader() && now.isr().size() >= minIsr(partition, settings))
+                ? replicas.stream().filter(now.isr()::contains).toList()
+                : known.candidates(replicas, now.isr());
+    }
+
+    /** After two writes, nobody knows the value in between. */
+    private boolean mayHaveBeenLowered(TopicPartition partition, EligibleReplicas known, MinIsrSettings settings) {
+        int writes = settings.version(partition.topic(), known.leader()) - known.configVersion();
+        return isLowered(partition, settings) || writes < 0 || writes > 1;
+    }
+
+    /** Whether the partition has a leader whose minimum is lower than when its eligible replicas were written. */
+    boolean isLowered(TopicPartition partition, MinIsrSettings settings) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known != null && state(partition).hasLeader() && minIsr(partition, settings) < known.minIsr();
+    }
+
+    private int minIsr(TopicPartition partition, MinIsrSettings settings) {
+        return minIsr(partition, lastLeader(partition), context.replicas(partition), settings);
+    }
+
+    /** The default of one of Apache's brokers is unknown, and before 3.7 it commits records below the minimum. */
+    private int minIsr(TopicPartition partition, int leader, List<Integer> replicas, MinIsrSettings settings) {
+        return trust.isOurs(leader)
+                ? Math.min(replicas.size(), settings.value(partition.topic(), leader, trust.minIsrDefault(leader)))
+                : 1;
+    }
+
+    private int lastLeader(TopicPartition partition) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known == null ? state(partition).leader() : known.leader();
+    }
+
+    private LeaderAndIsr state(TopicPartition partition) {
+        return context.registration(partition)
+                .map(PartitionRegistration::leaderAndIsr)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,12 @@
+package io.barnabas.controller;
+
+import io.barnabas.metadata.LogEnd;
+
+/**
+ * A replica's answer about its log. It counts only while both epochs are current: later, the replica may have lost or
+ * truncated records.
+ *
+ * @param brokerEpoch of the registration that was asked
+ * @param leaderEpoch in which the partition had no leader
+ */
+public record ReportedLog(LogEnd end, long brokerEpoch, int leaderEpoch) {}

@@ -1,0 +1,74 @@
+package io.barnabas.coordination.broker;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.UncleanStartZNode;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.BrokerStart;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
+final class StartZNodes {
+    /** Folders to make sure of, parents first. */
+    static final List<String> FOLDERS = List.of("/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT);
+
+    private StartZNodes() {}
+
+    /** @param first whether this process has not been registered before */
+    static CompletableFuture<List<Write>> writes(MetadataStore store, int brokerId, BrokerStart start, boolean first) {
+        String path = BrokerProfileZNode.path(brokerId);
+        return Futures.optional(store.get(path))
+                .thenCombine(store.children(UncleanStartZNode.PARENT), (last, marks) -> {
+                    List<Write> writes = new ArrayList<>(first ? mark(brokerId, start, last, marks) : List.of());
+                    byte[] data = BrokerProfileZNode.encode(start);
+                    writes.add(last.map(node ->
+                                    Write.setData(path, data, node.stat().version()))
+                            .orElseGet(() -> Write.create(path, data)));
+                    return writes;
+                });
+    }
+
+    /** The writes that mark the start as unclean; none if it is clean. */
+    private static List<Write> mark(int brokerId, BrokerStart start, Optional<Node> lastProfile, List<String> marks) {
+        // The replicas of a directory that has been taken out of log.dirs begin empty in the others.
+        List<String> suspect = new ArrayList<>(lastProfile
+                .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.logDirs(brokerId, node.data())))
+                .orElse(List.of()));
+        suspect.removeAll(start.paths());
+        long lastEpoch = lastProfile.map(node -> node.stat().mzxid()).orElse(BrokerRegistration.NO_EPOCH);
+        Set<TopicPartition> intact = new HashSet<>();
+        for (BrokerStart.LogDir dir : start.logDirs()) {
+            // The broker has run without this directory since: it is a backup, or a disk that was not mounted.
+            boolean outdated = dir.brokerEpoch() >= 0 && dir.brokerEpoch() < lastEpoch;
+            if (outdated || dir.mayHaveLost()) {
+                suspect.add(dir.path());
+            }
+            intact.addAll(outdated ? Set.of() : dir.intact());
+        }
+        List<Write> writes = new ArrayList<>();
+        if (!suspect.isEmpty()) {
+            // Apache's controller deletes no marks. One for all replicas replaces the earlier ones.
+            marks.stream()
+                    .filter(name -> UncleanStartZNode.brokerId(name).equals(OptionalInt.of(brokerId)))
+                    .forEach(name -> writes.add(Write.delete(UncleanStartZNode.path(name), MetadataStore.ANY_VERSION)));
+            int lastMinIsr = lastProfile
+                    .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.minIsr(brokerId, node.data())))
+                    .orElse(start.minIsr());
+            writes.add(Write.createSequential(
+                    UncleanStartZNode.createPath(brokerId),
+                    UncleanStartZNode.encode(suspect, lastMinIsr, writes.isEmpty() ? intact : Set.of())));
+        }
+        return writes;
+    }
+}

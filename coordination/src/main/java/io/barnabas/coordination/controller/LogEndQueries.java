@@ -1,0 +1,176 @@
+package io.barnabas.coordination.controller;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
+import io.barnabas.controller.ControllerEvent;
+import io.barnabas.controller.ReportedLog;
+import io.barnabas.coordination.BrokerChannel;
+import io.barnabas.coordination.CoordinationException;
+import io.barnabas.metadata.LogEnd;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Asks the replicas of leaderless partitions where their logs end. A replica answers when it has recovered its log and
+ * knows that there is no leader, so the question is repeated. All methods run on the controller's thread.
+ */
+final class LogEndQueries {
+    private static final short VERSION = 4;
+    private static final long PAUSE_MS = 200;
+
+    /** A broker that hangs delays the partitions of the others for this long. */
+    private static final long ROUND_MS = 2_000;
+
+    /** An unclean election is meant to end an outage, so after this time it goes by the replicas that have answered. */
+    private static final long UNCLEAN_PATIENCE_MS = 5_000;
+
+    private final BrokerChannel channel;
+    private final TermContext term;
+    private final Set<TopicPartition> waiting = new TreeSet<>();
+    private final List<CompletableFuture<?>> uncleanQueries = new ArrayList<>();
+    private boolean asking;
+
+    LogEndQueries(BrokerChannel channel, TermContext term) {
+        this.channel = channel;
+        this.term = term;
+    }
+
+    /** Reports the logs of all candidates to the controller, until these partitions do not wait for that any more. */
+    void compareCandidates(Set<TopicPartition> partitions) {
+        waiting.addAll(partitions);
+        if (!asking) {
+            askCandidates();
+        }
+    }
+
+    private void askCandidates() {
+        Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(waiting, false);
+        waiting.retainAll(replicas.keySet());
+        asking = !waiting.isEmpty();
+        if (asking) {
+            ask(replicas, reports -> {
+                term.submit(new ControllerEvent.LogsReported(reports));
+                term.executeLater(this::askCandidates, PAUSE_MS);
+            });
+        }
+    }
+
+    /** The logs of the online replicas of those partitions that have no leader, as far as they are reported in time. */
+    CompletableFuture<Map<TopicPartition, List<ReportedLog>>> forUncleanElection(
+            Collection<TopicPartition> partitions) {
+        CompletableFuture<Map<TopicPartition, List<ReportedLog>>> result = new CompletableFuture<>();
+        CompletableFuture<Void> late = new CompletableFuture<>();
+        uncleanQueries.removeIf(CompletableFuture::isDone);
+        uncleanQueries.add(result);
+        term.executeLater(() -> late.complete(null), UNCLEAN_PATIENCE_MS);
+        askOnline(partitions, late, result);
+        return result;
+    }
+
+    private void askOnline(
+            Collection<TopicPartition> partitions,
+            CompletableFuture<Void> late,
+            CompletableFuture<Map<TopicPartition, List<ReportedLog>>> result) {
+        Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(partitions, true);
+        ask(replicas, reports -> {
+            int expected = replicas.values().stream().mapToInt(List::size).sum();
+            if (reports.values().stream().mapToInt(List::size).sum() >= expected) {
+                result.complete(reports);
+            } else if (late.isDone()) {
+                result.complete(withSilentReplicas(replicas.keySet(), reports));
+            } else {
+                term.executeLater(() -> askOnline(replicas.keySet(), late, result), PAUSE_MS);
+            }
+        });
+    }
+
+    /** The placeholders come last, so they count only if there is no report that is still current. */
+    private Map<TopicPartition, List<ReportedLog>> withSilentReplicas(
+            Set<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
+        term.kafka()
+                .logsToCompare(partitions, true)
+                .forEach((partition, brokers) -> brokers.forEach(broker -> reports.computeIfAbsent(
+                                partition, key -> new ArrayList<>())
+                        .add(new ReportedLog(LogEnd.unknown(broker), brokerEpoch(broker), leaderEpoch(partition)))));
+        return reports;
+    }
+
+    private long brokerEpoch(int broker) {
+        return requireNonNull(term.kafka().context().liveOrShuttingDownBrokers().get(broker))
+                .epoch();
+    }
+
+    private int leaderEpoch(TopicPartition partition) {
+        return requireNonNull(term.kafka().context().image().partition(partition))
+                .leaderEpoch();
+    }
+
+    /** The term starts over or ends. */
+    void cancel() {
+        uncleanQueries.forEach(
+                query -> query.completeExceptionally(new CoordinationException("the controller starts over")));
+    }
+
+    /** Sends one request to each broker, and continues once: when all have answered, or after {@link #ROUND_MS}. */
+    private void ask(
+            Map<TopicPartition, List<Integer>> replicas, Consumer<Map<TopicPartition, List<ReportedLog>>> then) {
+        if (replicas.isEmpty()) {
+            then.accept(Map.of());
+            return;
+        }
+        Map<Integer, Map<TopicPartition, Integer>> leaderEpochs = new TreeMap<>();
+        replicas.forEach((partition, brokers) -> brokers.forEach(broker ->
+                leaderEpochs.computeIfAbsent(broker, id -> new TreeMap<>()).put(partition, leaderEpoch(partition))));
+        Map<TopicPartition, List<ReportedLog>> reports = new HashMap<>();
+        Set<Integer> silent = new HashSet<>(leaderEpochs.keySet());
+        leaderEpochs.forEach((broker, asked) -> {
+            long epoch = brokerEpoch(broker);
+            channel.send(
+                    broker,
+                    LogEnd.query(asked),
+                    VERSION,
+                    response -> term.execute(() -> {
+                        if (silent.remove(broker)) {
+                            collect(broker, epoch, asked, (OffsetForLeaderEpochResponseData) response, reports);
+                            if (silent.isEmpty()) {
+                                then.accept(reports);
+                            }
+                        }
+                    }));
+        });
+        term.executeLater(
+                () -> {
+                    if (!silent.isEmpty()) {
+                        silent.clear();
+                        then.accept(reports);
+                    }
+                },
+                ROUND_MS);
+    }
+
+    private static void collect(
+            int broker,
+            long brokerEpoch,
+            Map<TopicPartition, Integer> leaderEpochs,
+            OffsetForLeaderEpochResponseData response,
+            Map<TopicPartition, List<ReportedLog>> reports) {
+        LogEnd.answers(broker, response).forEach((partition, end) -> {
+            Integer leaderEpoch = leaderEpochs.get(partition);
+            if (leaderEpoch != null) {
+                reports.computeIfAbsent(partition, key -> new ArrayList<>())
+                        .add(new ReportedLog(end, brokerEpoch, leaderEpoch));
+            }
+        });
+    }
+}

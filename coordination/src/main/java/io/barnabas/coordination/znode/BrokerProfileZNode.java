@@ -1,0 +1,39 @@
+package io.barnabas.coordination.znode;
+
+import io.barnabas.common.Json;
+import io.barnabas.metadata.BrokerStart;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /barnabas/brokers/N}: what Apache's registration has no room for. It is written in the transaction of every
+ * registration, and stays afterwards. So a registration that is newer than this node belongs to one of Apache's brokers.
+ */
+public final class BrokerProfileZNode {
+    public static final String PARENT = "/barnabas/brokers";
+
+    private BrokerProfileZNode() {}
+
+    public static String path(int brokerId) {
+        return PARENT + "/" + brokerId;
+    }
+
+    public static byte[] encode(BrokerStart start) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("version", 1);
+        json.put("min_insync_replicas", start.minIsr());
+        json.put("log_dirs", start.paths());
+        return Json.bytes(json);
+    }
+
+    /** See {@link BrokerStart#minIsr}. */
+    public static int minIsr(int brokerId, byte @Nullable [] data) {
+        return Fields.of(path(brokerId), data).integer("min_insync_replicas");
+    }
+
+    public static List<String> logDirs(int brokerId, byte @Nullable [] data) {
+        return Fields.of(path(brokerId), data).texts("log_dirs");
+    }
+}

@@ -1,0 +1,25 @@
+package io.barnabas.metadata;
+
+import io.barnabas.common.TopicPartition;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one of our brokers publishes together with its registration.
+ *
+ * @param minIsr min.insync.replicas in its server.properties
+ * @param logDirs all of them, offline ones included
+ */
+public record BrokerStart(int minIsr, List<LogDir> logDirs) {
+    /**
+     * @param path absolute
+     * @param mayHaveLost whether it may have lost records or whole logs
+     * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
+     * @param intact the partitions whose logs are as that broker has left them
+     */
+    public record LogDir(String path, boolean mayHaveLost, long brokerEpoch, Set<TopicPartition> intact) {}
+
+    public List<String> paths() {
+        return logDirs.stream().map(LogDir::path).toList();
+    }
+}

@@ -1,0 +1,71 @@
+package io.barnabas.metadata;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
+import io.barnabas.common.protocol.Errors;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The end of one replica's log.
+ *
+ * @param brokerId the replica
+ * @param lastEpoch the leader epoch of its last batch; -1 if the log is empty, or has an old message format
+ * @param endOffset its log end offset
+ */
+public record LogEnd(int brokerId, int lastEpoch, long endOffset) {
+    /**
+     * OffsetForLeaderEpoch with this replica id asks for the last epoch and the end offset, and any replica answers. Apache's
+     * brokers do not know that.
+     */
+    public static final int QUERY_REPLICA_ID = -100;
+
+    /** Stands for a replica that has not answered. It is less complete than any log. */
+    public static LogEnd unknown(int brokerId) {
+        return new LogEnd(brokerId, -1, -1);
+    }
+
+    /** The query for these partitions. A replica answers only if it knows the same leader epoch. */
+    public static OffsetForLeaderEpochRequestData query(Map<TopicPartition, Integer> leaderEpochs) {
+        Map<String, OffsetForLeaderTopic> topics = new TreeMap<>();
+        leaderEpochs.forEach((partition, leaderEpoch) -> topics.computeIfAbsent(
+                        partition.topic(), name -> new OffsetForLeaderTopic().setTopic(name))
+                .partitions()
+                .add(new OffsetForLeaderPartition()
+                        .setPartition(partition.partition())
+                        .setCurrentLeaderEpoch(leaderEpoch)));
+        var request = new OffsetForLeaderEpochRequestData().setReplicaId(QUERY_REPLICA_ID);
+        request.topics().addAll(topics.values());
+        return request;
+    }
+
+    /** A broker's answers to a {@link #query}, without those that are errors. */
+    public static Map<TopicPartition, LogEnd> answers(int brokerId, OffsetForLeaderEpochResponseData response) {
+        Map<TopicPartition, LogEnd> ends = new TreeMap<>();
+        response.topics().forEach(topic -> topic.partitions().forEach(answer -> {
+            if (answer.errorCode() == Errors.NONE.code()) {
+                ends.put(
+                        new TopicPartition(topic.topic(), answer.partition()),
+                        new LogEnd(brokerId, answer.leaderEpoch(), answer.endOffset()));
+            }
+        }));
+        return ends;
+    }
+
+    /** The most complete log: by the epoch of the last batch, then by the end offset. Of equal ones, the first. */
+    public static Optional<LogEnd> mostComplete(List<LogEnd> ends) {
+        Comparator<LogEnd> byOffset = Comparator.comparingLong(LogEnd::endOffset);
+        return ends.stream()
+                .max(Comparator.comparingInt(LogEnd::lastEpoch).thenComparing(byOffset))
+                // Retention may have emptied a log. It has no epoch then, but everything below its end was committed.
+                .flatMap(best -> ends.stream()
+                        .filter(end -> end.equals(best) || end.lastEpoch() < 0)
+                        .max(byOffset.thenComparingInt(LogEnd::lastEpoch)));
+    }
+}

@@ -1,0 +1,429 @@
+package io.barnabas.controller;
+
+import static io.barnabas.controller.Transcript.STATE_ZXID;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LogEnd;
+import io.barnabas.metadata.UncleanStart;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Partition t-0 on brokers 1, 2 and 3, led by 1, with min.insync.replicas=2 unless a test says otherwise. */
+class EligibleReplicasTest {
+    private static final TopicPartition T0 = new TopicPartition("t", 0);
+    private static final List<Integer> ALL = List.of(1, 2, 3);
+
+    private final Map<Integer, Integer> defaults = new HashMap<>(Map.of(1, 2, 2, 2, 3, 2, 4, 2));
+    private final Map<Integer, BrokerRegistration> live = new TreeMap<>();
+    private Transcript transcript = new Transcript();
+    private long nextEpoch = STATE_ZXID + 1;
+
+    private void begin() {
+        begin(6, List.of());
+    }
+
+    /** The state was written by controller 6. */
+    private void begin(int lastOwnEpoch, List<UncleanStart> marks) {
+        Transcript.brokers(1, 2, 3, 4).forEach(broker -> live.putIfAbsent(broker.id(), broker));
+        var image = Transcript.image(
+                List.copyOf(live.values()), List.of(Transcript.topic("t", ALL)), Map.of(T0, new LeaderAndIsr(1, ALL)));
+        BrokerStarts starts = new BrokerStarts(defaults, Set.of(), marks);
+        transcript.on(new ControllerEvent.Startup(
+                new ClusterState(7, image, Set.of(), Set.of(), starts, Map.of(), lastOwnEpoch, true)));
+    }
+
+    private void stop(int... ids) {
+        for (int id : ids) {
+            live.remove(id);
+            transcript.on(new ControllerEvent.BrokerChange(List.copyOf(live.values())));
+        }
+    }
+
+    private void startClean(int id) {
+        start(id, List.of());
+    }
+
+    private String startUnclean(int id) {
+        return start(id, List.of(mark(id, nextEpoch)));
+    }
+
+    private static UncleanStart mark(int id, long epoch) {
+        return new UncleanStart(id + "-0", id, epoch, 1, Set.of());
+    }
+
+    private String start(int id, List<UncleanStart> marks) {
+        live.put(id, Transcript.broker(id, nextEpoch++));
+        Set<Integer> foreign = defaults.containsKey(id) ? Set.of() : Set.of(id);
+        return transcript.on(new ControllerEvent.StartsPublished(new BrokerStarts(defaults, foreign, marks)))
+                + transcript.on(new ControllerEvent.BrokerChange(List.copyOf(live.values())));
+    }
+
+    private LeaderAndIsr now() {
+        return transcript.controller().context().registration(T0).orElseThrow().leaderAndIsr();
+    }
+
+    private String state() {
+        EligibleReplicas known = transcript.controller().context().trust().eligible(T0);
+        return "leader=" + now().leader() + " isr=" + now().isr()
+                + (known == null ? "" : " eligible=" + known.eligible() + " unverified=" + known.unverified());
+    }
+
+    private List<Integer> asked() {
+        return transcript.controller().logsToCompare(Set.of(T0), false).getOrDefault(T0, List.of());
+    }
+
+    private Map<TopicPartition, List<ReportedLog>> reports(LogEnd... ends) {
+        List<ReportedLog> logs = new ArrayList<>();
+        for (LogEnd end : ends) {
+            logs.add(new ReportedLog(end, live.get(end.brokerId()).epoch(), now().leaderEpoch()));
+        }
+        return Map.of(T0, logs);
+    }
+
+    private void report(LogEnd... ends) {
+        transcript.on(new ControllerEvent.LogsReported(reports(ends)));
+    }
+
+    private void setOnTopic(Integer minIsr, int version) {
+        transcript.configs.put(ConfigEntity.topic("t"), new MinIsrSettings.Setting(minIsr, version));
+    }
+
+    private void noticeTheChange() {
+        transcript.on(new ControllerEvent.MinIsrChanged(List.of(T0), new MinIsrSettings(transcript.configs)));
+    }
+
+    @Test
+    void shouldRememberOnlyTheReplicasThatLeaveBelowTheMinimum() {
+        begin();
+        stop(3);
+        assertEquals("leader=1 isr=[1, 2]", state());
+        stop(2);
+        assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
+
+        startClean(3);
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1, 3));
+        assertEquals("leader=1 isr=[1, 3]", state());
+
+        transcript.alter(T0, 1, now().leaderEpoch(), now().partitionEpoch(), List.of(1));
+        assertEquals("leader=1 isr=[1] eligible=[3] unverified=[]", state());
+    }
+
+    @Test
+    void shouldElectAnEligibleReplicaAndNotOneThatLeftEarlier() {
+        begin();
+        stop(3, 2, 1);
+        startClean(3);
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[]", state());
+
+        startClean(2);
+
+        assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
+        assertEquals(LeaderAndIsr.RECOVERED, now().leaderRecoveryState());
+    }
+
+    @Test
+    void shouldElectALiveEligibleReplicaWhenTheLeaderFails() {
+        begin();
+        stop(3, 2);
+        startClean(2);
+
+        stop(1);
+
+        assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
+    }
+
+    @Test
+    void shouldNotElectTheLastInSyncReplicaAfterItsUncleanStart() {
+        begin();
+        stop(3, 2, 1);
+
+        String text = startUnclean(1);
+
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[1]", state());
+        assertTrue(text.indexOf("change t-0") < text.indexOf("handled UNCLEAN_START [1-0]"), text);
+        stop(1);
+        startClean(1);
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[1]", state(), "a later clean stop changes nothing");
+        startClean(2);
+        assertEquals("leader=2 isr=[2] eligible=[] unverified=[1]", state());
+    }
+
+    @Test
+    void shouldTrustTheReplicasOfACleanDirectory() {
+        begin();
+        stop(3, 2, 1);
+
+        start(1, List.of(new UncleanStart("1-0", 1, nextEpoch, 2, Set.of(T0))));
+
+        assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
+    }
+
+    @Test
+    void shouldDistrustAnEligibleReplicaThatStartsUncleanWhileThereIsALeader() {
+        begin();
+        stop(3, 2);
+
+        startUnclean(2);
+        stop(1);
+
+        assertEquals("leader=-1 isr=[1] eligible=[] unverified=[2]", state());
+    }
+
+    @Test
+    void shouldElectByEpochThenOffsetWhenAllCandidatesHaveAnswered() {
+        begin();
+        setOnTopic(3, 0);
+        stop(3, 2, 1);
+        startUnclean(1);
+        startUnclean(2);
+        assertEquals(List.of(), asked());
+        startUnclean(3);
+        assertEquals(ALL, asked());
+
+        report(new LogEnd(1, 4, 900), new LogEnd(2, 5, 700));
+        assertFalse(now().hasLeader());
+        report(new LogEnd(1, 4, 900), new LogEnd(2, 5, 700), new LogEnd(3, 5, 800));
+
+        assertEquals("leader=3 isr=[3] eligible=[] unverified=[1, 2]", state());
+    }
+
+    @Test
+    void shouldIgnoreAnAnswerFromBeforeARestart() {
+        begin();
+        stop(3, 2, 1);
+        startUnclean(1);
+        startUnclean(2);
+        var early = reports(new LogEnd(1, 0, 900), new LogEnd(2, 0, 800));
+
+        startUnclean(1);
+        transcript.on(new ControllerEvent.LogsReported(early));
+
+        assertFalse(now().hasLeader());
+        assertEquals(List.of(1, 2), asked());
+    }
+
+    @Test
+    void shouldPreferALogThatRetentionHasEmptiedToOneThatEndsEarlier() {
+        assertEquals(
+                Optional.of(new LogEnd(2, -1, 1_000)),
+                LogEnd.mostComplete(List.of(new LogEnd(1, 5, 400), new LogEnd(2, -1, 1_000), new LogEnd(3, -1, 0))));
+    }
+
+    @Test
+    void shouldCompareAllLogsAfterAPowerCut() {
+        ALL.forEach(id -> live.put(id, Transcript.broker(id, STATE_ZXID + id)));
+
+        begin(6, ALL.stream().map(id -> mark(id, STATE_ZXID + id)).toList());
+
+        assertEquals("leader=-1 isr=[1, 2, 3] eligible=[] unverified=[1, 2, 3]", state());
+        assertEquals(ALL, asked());
+        transcript.on(new ControllerEvent.ReplicaLeaderElection(Set.of(T0), false, Map.of()));
+        assertFalse(now().hasLeader(), "a preferred election is no way around the comparison");
+    }
+
+    @Test
+    void shouldKeepTheLeaderAfterAPowerCutIfNothingIsPromised() {
+        setOnTopic(1, 0);
+        ALL.forEach(id -> live.put(id, Transcript.broker(id, STATE_ZXID + id)));
+
+        begin(6, ALL.stream().map(id -> mark(id, STATE_ZXID + id)).toList());
+
+        assertEquals("leader=1 isr=[1, 2, 3]", state());
+        assertEquals(1, now().leaderEpoch(), "followers must notice a log that has become shorter");
+    }
+
+    @Test
+    void shouldNotLetAReinstalledLeaderCancelTheGuaranteeWithALowerDefault() {
+        ALL.forEach(id -> live.put(id, Transcript.broker(id, STATE_ZXID + id)));
+        defaults.put(1, 1);
+
+        begin(
+                6,
+                ALL.stream()
+                        .map(id -> new UncleanStart(id + "-0", id, STATE_ZXID + id, 2, Set.of()))
+                        .toList());
+
+        assertEquals("leader=-1 isr=[1, 2, 3] eligible=[] unverified=[1, 2, 3]", state());
+    }
+
+    @Test
+    void shouldKeepTheInSyncSetOfAWaitingPartitionWhenAMemberShutsDown() {
+        ALL.forEach(id -> live.put(id, Transcript.broker(id, STATE_ZXID + id)));
+        begin(6, ALL.stream().map(id -> mark(id, STATE_ZXID + id)).toList());
+
+        transcript.on(new ControllerEvent.ControlledShutdown(1, STATE_ZXID + 1));
+
+        assertEquals(ALL, now().isr());
+    }
+
+    @Test
+    void shouldIgnoreMarksThatAnApacheControllerHasOutlived() {
+        begin(5, ALL.stream().map(id -> mark(id, 100 + id)).toList());
+
+        assertEquals("leader=1 isr=[1, 2, 3]", state());
+        assertEquals(0, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldActOnAMarkThatOurLastControllerHasNotSeenBeforeItsWrite() {
+        begin(6, List.of(mark(1, 101)));
+
+        assertEquals("leader=2 isr=[2, 3]", state());
+    }
+
+    @Test
+    void shouldUseTheDefaultOfTheLeader() {
+        defaults.put(1, 1);
+        begin();
+        stop(3, 2);
+        assertEquals("leader=1 isr=[1]", state());
+        stop(1);
+
+        startUnclean(1);
+
+        assertEquals("leader=1 isr=[1]", state(), "with a minimum of 1 nobody waits");
+    }
+
+    @Test
+    void shouldUseTheDynamicDefaultOfTheLeader() {
+        transcript.configs.put(ConfigEntity.defaultBroker(), new MinIsrSettings.Setting(1, 0));
+        transcript.configs.put(ConfigEntity.broker(1), new MinIsrSettings.Setting(5, 0));
+        begin();
+
+        stop(3);
+
+        assertEquals("leader=1 isr=[1, 2] eligible=[3] unverified=[]", state());
+    }
+
+    @Test
+    void shouldForgetEligibleReplicasWhenTheMinimumIsLowered() {
+        begin();
+        stop(3, 2);
+
+        setOnTopic(1, 0);
+        noticeTheChange();
+
+        assertEquals("leader=1 isr=[1]", state());
+    }
+
+    @Test
+    void shouldNotElectAnEmptyReplicaBecauseTheMinimumIsLoweredWhileThereIsNoLeader() {
+        begin();
+        stop(3, 2, 1);
+
+        setOnTopic(1, 0);
+        noticeTheChange();
+        startUnclean(1);
+
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[1]", state());
+        startClean(2);
+        assertEquals("leader=2 isr=[2]", state());
+    }
+
+    @Test
+    void shouldNotElectAnEligibleReplicaIfTheLeaderDiesBeforeALowerMinimumIsNoticed() {
+        begin();
+        stop(3, 2);
+        startClean(2);
+
+        setOnTopic(1, 0);
+        stop(1);
+
+        assertEquals("leader=-1 isr=[1]", state());
+    }
+
+    @Test
+    void shouldKeepEligibleReplicasAfterOneChangeOfTheConfigurationButNotAfterTwo() {
+        begin();
+        stop(3, 2);
+        setOnTopic(null, 0);
+        stop(1);
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[]", state());
+        startClean(1);
+
+        setOnTopic(null, 2);
+        stop(1);
+
+        assertEquals("leader=-1 isr=[1] eligible=[] unverified=[2]", state());
+    }
+
+    @Test
+    void shouldClearEligibleReplicasWhenAReassignmentBegins() {
+        begin();
+        stop(3, 2);
+
+        transcript.on(new ControllerEvent.ReassignmentsRequested(Map.of(T0, Optional.of(List.of(1, 4)))));
+
+        assertEquals("leader=1 isr=[1] eligible=[] unverified=[2]", state());
+    }
+
+    @Test
+    void shouldElectAsApacheDoesIfACandidateIsOneOfItsBrokers() {
+        defaults.remove(2);
+        begin();
+        stop(3, 2, 1);
+        startClean(2);
+        assertEquals("leader=-1 isr=[1] eligible=[] unverified=[2]", state());
+
+        startUnclean(1);
+
+        assertEquals("leader=1 isr=[1] eligible=[] unverified=[2]", state());
+    }
+
+    @Test
+    void shouldPickTheMostCompleteLogInAnUncleanElectionAndWaitForNobodyAfterwards() {
+        begin();
+        stop(3, 2, 1);
+        startUnclean(1);
+        startClean(3);
+        assertEquals(Set.of("t"), transcript.controller().uncleanElectionCandidates(Optional.empty()));
+        assertEquals(Map.of(T0, List.of(1, 3)), transcript.controller().logsToCompare(Set.of(T0), true));
+
+        transcript.on(new ControllerEvent.ReplicaLeaderElection(
+                Set.of(T0), true, reports(new LogEnd(1, -1, 0), new LogEnd(3, 0, 900))));
+
+        assertEquals("leader=3 isr=[3]", state());
+        assertEquals(LeaderAndIsr.RECOVERING, now().leaderRecoveryState());
+    }
+
+    @Test
+    void shouldNotGuessInAnUncleanElectionIfTheReportsAreOutdated() {
+        begin();
+        stop(3, 2, 1);
+        startUnclean(1);
+        startClean(3);
+        var early = reports(new LogEnd(1, -1, 0), new LogEnd(3, 0, 900));
+        startClean(3);
+
+        transcript.on(new ControllerEvent.UncleanLeaderElectionEnabled(Set.of("t"), early));
+
+        assertFalse(now().hasLeader());
+    }
+
+    @Test
+    void shouldFenceProposalsFromBeforeAnUncleanStartIfTheProtocolHasNoBrokerEpochs() {
+        transcript = new Transcript("3.4-IV0", true);
+        begin();
+        stop(3);
+        int leaderEpoch = now().leaderEpoch();
+        int partitionEpoch = now().partitionEpoch();
+
+        startUnclean(3);
+        transcript.alter(T0, 1, leaderEpoch, partitionEpoch, ALL);
+
+        assertEquals("leader=1 isr=[1, 2]", state());
+    }
+}

@@ -1,0 +1,14 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.TopicPartition;
+import java.util.Set;
+
+/**
+ * What a log directory was like when the broker started.
+ *
+ * @param path absolute
+ * @param mayHaveLost whether it was not shut down cleanly, is new, or lacks logs that it had then
+ * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
+ * @param intact the partitions that it has, if it was shut down cleanly
+ */
+public record LogDirAtStart(String path, boolean mayHaveLost, long brokerEpoch, Set<TopicPartition> intact) {}
