@@ -33,8 +33,8 @@ groups:
           summary: "Partitions without a leader: {{ $value }}"
           description: >-
             Clients cannot write to them or read them. Start the brokers that are down, with their data. An empty broker
-            can become the leader, and the other replicas then delete their records (docs/storage.md). To list the partitions:
-            bin/kafka-topics.sh --bootstrap-server HOST:9092 --describe --unavailable-partitions
+            may make the other replicas delete their records (docs/storage.md). To see which brokers they wait for:
+            bin/kafka-doctor.sh --bootstrap-server HOST:9092 --zookeeper HOST:2181
 
       - alert: KafkaUnderMinIsr
         expr: sum by (job) (kafka_server_replicamanager_underminisrpartitioncount) > 0

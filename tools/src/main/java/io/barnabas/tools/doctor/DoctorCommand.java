@@ -72,7 +72,8 @@ public final class DoctorCommand extends Tool {
     @Option(
             names = "--zookeeper",
             paramLabel = "HOST:PORT",
-            description = "Check these ZooKeeper servers too, separated by commas.")
+            description = "Check these ZooKeeper servers too, written as in zookeeper.connect. They also tell which"
+                    + " brokers a partition without a leader waits for.")
     String zooKeeper;
 
     @Heading("Before a broker is replaced")
@@ -166,7 +167,7 @@ public final class DoctorCommand extends Tool {
         if (protocol.usesSasl()) {
             steps.add(new LoginStep());
         }
-        steps.add(new MetadataStep());
+        steps.add(new MetadataStep(new LeaderlessAdvice(topic, zooKeeper, commandConfig)));
         if (topic != null) {
             steps.add(new TopicStep(topic));
         }
@@ -229,7 +230,7 @@ public final class DoctorCommand extends Tool {
         if (failed > 0) {
             return "Start with the first FAIL. It may be the cause of the later failures.";
         }
-        String all = warned > 0 ? "Clients can work; see the warnings above." : "All checks passed.";
+        String all = warned > 0 ? "Clients can connect; see the warnings above." : "All checks passed.";
         return roundTrip ? all : all + " --round-trip also writes a record and reads it back.";
     }
 }

@@ -18,6 +18,12 @@ final class MetadataStep implements Step {
     private static final int NOBODY = -1;
     private static final int NAMES_SHOWN = 3;
 
+    private final LeaderlessAdvice leaderless;
+
+    MetadataStep(LeaderlessAdvice leaderless) {
+        this.leaderless = leaderless;
+    }
+
     @Override
     public String name() {
         return "metadata";
@@ -44,7 +50,10 @@ final class MetadataStep implements Step {
                     server + " did not say what it knows of the cluster: " + e.getMessage(),
                     "The broker may be starting or stopping, or hang: look into its log (logs/server.log).");
         }
-        return judge(examination.metadata());
+        Finding finding = judge(examination.metadata());
+        List<String> advice = new ArrayList<>(finding.advice());
+        advice.addAll(leaderless.lines(examination));
+        return new Finding(finding.verdict(), finding.text(), advice);
     }
 
     static MetadataRequestData allTopics() {
@@ -99,9 +108,8 @@ final class MetadataStep implements Step {
 
         void advise(List<String> advice) {
             if (!leaderless.isEmpty()) {
-                advice.add(
-                        counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
-                                + "): all brokers with a replica of it in sync are down. Start them with their data: an empty broker can make the other replicas delete their records.");
+                advice.add(counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
+                        + "): clients cannot read or write them. --topic chooses which are explained below.");
             }
             if (!lagging.isEmpty()) {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("

@@ -67,7 +67,7 @@ public final class PartitionSurvey {
             return outOfSync;
         }
 
-        /** Replicas of partitions that have no leader. An empty replica in place of one of them can be elected. */
+        /** Replicas of partitions that have no leader. An empty replica in place of one of them may be elected. */
         public int withoutLeader() {
             return withoutLeader;
         }

@@ -50,7 +50,7 @@ final class DiskProblems {
     private static String repair(int withoutLeader) {
         return withoutLeader == 0
                 ? "Repair or replace the disk."
-                : "Do not restart the broker with an empty disk yet. "
+                : "Do not restart the broker with an empty disk before you have checked its partitions. "
                         + PartitionProblems.costOfEmptyReplicas(withoutLeader)
                         + " Repair the disk with its data if you can.";
     }

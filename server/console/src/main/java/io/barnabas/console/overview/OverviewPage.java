@@ -5,6 +5,7 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.TopicSettings;
@@ -32,6 +33,7 @@ public final class OverviewPage implements Page {
     private static final MetricName ZOOKEEPER = MetricName.of("kafka.server", "SessionExpireListener", "SessionState");
 
     private final BrokerView broker;
+    private final LeaderlessProblems leaderless;
     private final Disks disks;
     private final TopicSettings settings;
     private final History history;
@@ -47,8 +49,15 @@ public final class OverviewPage implements Page {
     /** The content of the page. */
     public record Overview(List<Fact> facts, List<Problem> problems, Graph messages) {}
 
-    public OverviewPage(BrokerView broker, Disks disks, TopicSettings settings, History history, Templates templates) {
+    public OverviewPage(
+            BrokerView broker,
+            BrokerClient brokers,
+            Disks disks,
+            TopicSettings settings,
+            History history,
+            Templates templates) {
         this.broker = broker;
+        this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
         this.disks = disks;
         this.settings = settings;
         this.history = history;
@@ -120,7 +129,8 @@ public final class OverviewPage implements Page {
                 survey,
                 commands,
                 topic -> user.maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
-                this::minInSync));
+                this::minInSync,
+                leaderless));
         problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
         problems.addAll(GroupProblems.find(
                 history.graph(

@@ -6,7 +6,6 @@ import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
 import io.barnabas.metadata.MetadataImage;
-import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,10 +45,11 @@ final class PartitionProblems {
             PartitionSurvey survey,
             Commands commands,
             Predicate<String> isVisible,
-            ToIntFunction<String> minInSync) {
+            ToIntFunction<String> minInSync,
+            LeaderlessProblems leaderless) {
         PartitionProblems found = new PartitionProblems(metadata, survey, commands, isVisible);
         found.addMissingController();
-        found.addPartitionsWithoutLeader();
+        found.addPartitionsWithoutLeader(leaderless);
         found.addRefusedWrites(minInSync);
         found.addStoppedBrokers();
         found.addReplicasThatCatchUp();
@@ -69,43 +69,26 @@ final class PartitionProblems {
         }
     }
 
-    private void addPartitionsWithoutLeader() {
+    private void addPartitionsWithoutLeader(LeaderlessProblems leaderless) {
         PartitionSurvey.Kind lost = survey.withoutLeader();
         if (lost.count() == 0) {
             return;
         }
-        String title = partitions(lost.count()) + " without a leader";
-        String explanation = "Clients cannot read or write " + names(lost.named(), lost.count())
-                + ". The brokers with all their messages do not run, or their disks have failed. Start these brokers with their data.";
-        TopicPartition replaceable = lost.named().stream()
-                .filter(partition -> isVisible.test(partition.topic()) && hasLiveReplica(partition))
-                .findFirst()
-                .orElse(null);
-        if (replaceable == null) {
-            problems.add(new Problem(
-                    true,
-                    title,
-                    explanation + " This command lists the partitions and their brokers:",
-                    commands.of("kafka-topics", "--describe --unavailable-partitions")));
-        } else {
-            problems.add(new Problem(
-                    true,
-                    title,
-                    explanation
-                            + " Only if the data is lost for ever, elect another replica. The first one that runs is"
-                            + " elected, even if it is empty, and all messages that it does not have are lost:",
-                    commands.of(
-                            "kafka-leader-election",
-                            "--election-type unclean --topic " + replaceable.topic() + " --partition "
-                                    + replaceable.partition())));
-        }
-    }
-
-    private boolean hasLiveReplica(TopicPartition partition) {
-        PartitionImage state = metadata.partition(partition.topic(), partition.partition());
-        return state.replicas().stream()
-                .anyMatch(id -> metadata.brokers().containsKey(id)
-                        && !state.offlineReplicas().contains(id));
+        List<TopicPartition> visible = lost.named().stream()
+                .filter(partition -> isVisible.test(partition.topic()))
+                .toList();
+        List<Problem> explained = leaderless.find(metadata, visible, commands);
+        problems.add(new Problem(
+                true,
+                partitions(lost.count()) + " without a leader",
+                "Clients cannot read or write " + names(lost.named(), lost.count())
+                        + ". Start the brokers that do not run, with their data. "
+                        + (explained.size() < lost.count()
+                                ? "This page explains only the first partitions. Others can wait for other brokers. "
+                                : "")
+                        + "This command lists the partitions and their brokers:",
+                commands.of("kafka-topics", "--describe --unavailable-partitions")));
+        problems.addAll(explained);
     }
 
     private void addRefusedWrites(ToIntFunction<String> minInSync) {
@@ -142,7 +125,8 @@ final class PartitionProblems {
                 String advice = load.withoutLeader() == 0
                         ? "If the machine is lost, start a new broker with broker.id=" + id
                                 + ": it copies the messages from the others."
-                        : "Do not start an empty broker with its id yet. " + costOfEmptyReplicas(load.withoutLeader());
+                        : "Do not start an empty broker with its id before you have checked its partitions. "
+                                + costOfEmptyReplicas(load.withoutLeader());
                 problems.add(new Problem(
                         false,
                         "Broker " + id + " is not running",
@@ -154,11 +138,11 @@ final class PartitionProblems {
         });
     }
 
-    /** Explains why a broker must not return without its data while some of its partitions have no leader. */
+    /** Explains the risk of a broker that returns without its data while some of its partitions have no leader. */
     static String costOfEmptyReplicas(int withoutLeader) {
-        return "It can become the leader of " + partitions(withoutLeader) + " without a leader, and the other replicas"
-                + " then delete all their messages. If its data is lost, start the other brokers and elect their replicas"
-                + " first. Partitions without another replica will be empty.";
+        return "It holds " + partitions(withoutLeader) + " without a leader. With min.insync.replicas=1, or"
+                + " with Apache Kafka's brokers, an empty replica can become the leader, and the other replicas then"
+                + " delete all their messages. The advice for each partition says whether that applies.";
     }
 
     private void addReplicasThatCatchUp() {

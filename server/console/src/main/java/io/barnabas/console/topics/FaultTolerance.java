@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Calculates how many brokers can fail while clients go on using a topic, and what would make it more. */
 public final class FaultTolerance {
@@ -81,23 +82,20 @@ public final class FaultTolerance {
     }
 
     private Problem missingReplicas() {
-        List<String> missing = partitions.stream()
-                .flatMap(partition -> partition.replicas().stream()
-                        .filter(replica -> !partition.isr().contains(replica) || !isAlive(replica)))
-                .distinct()
-                .sorted()
-                .map(String::valueOf)
-                .toList();
-        String brokers = (missing.size() == 1 ? "broker " : "brokers ") + String.join(", ", missing);
-        String command = commands.of("kafka-topics", "--describe --topic " + topic);
         if (inSync == 0) {
+            String stopped = brokers((partition, replica) -> !isAlive(replica));
             return new Problem(
                     true,
                     "Some partitions have no leader",
-                    "Nobody can read or write them until a broker with all their messages runs. Start " + brokers
-                            + ". This command shows the partitions:",
-                    command);
-        } else if (inSync < minInSync) {
+                    "Nobody can read or write them. "
+                            + (stopped.isEmpty() ? "" : "Start " + stopped + ", but not with an empty disk. ")
+                            + "The overview says which brokers the first of them wait for, and what an unclean election"
+                            + " would lose. So does this command, with the brokers' zookeeper.connect:",
+                    commands.of("kafka-doctor", "--topic " + topic + " --zookeeper HOST:PORT"));
+        }
+        String brokers = brokers((partition, replica) -> !partition.isr().contains(replica) || !isAlive(replica));
+        String command = commands.of("kafka-topics", "--describe --topic " + topic);
+        if (inSync < minInSync) {
             return new Problem(
                     true,
                     "Producers with acks=all cannot write to all partitions",
@@ -113,6 +111,17 @@ public final class FaultTolerance {
                 "The topic tolerates fewer failures until " + brokers
                         + " runs and has caught up. This command shows the partitions:",
                 command);
+    }
+
+    /** Names the brokers with a matching replica. Empty if there is none. */
+    private String brokers(BiPredicate<PartitionImage, Integer> matches) {
+        List<String> ids = partitions.stream()
+                .flatMap(partition -> partition.replicas().stream().filter(replica -> matches.test(partition, replica)))
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList();
+        return ids.isEmpty() ? "" : (ids.size() == 1 ? "broker " : "brokers ") + String.join(", ", ids);
     }
 
     private Problem singleReplica() {

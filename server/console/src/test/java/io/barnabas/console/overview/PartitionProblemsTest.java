@@ -4,23 +4,58 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
+import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.FakeMetadata;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
+import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderlessPartition.Stored;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PartitionProblemsTest {
     private static final Commands COMMANDS = new Commands("host:9092", false);
 
-    private static List<Problem> find(FakeMetadata metadata, int minInSync) {
+    private final FakeCluster cluster = new FakeCluster(1, 2);
+    private final List<TopicPartition> asked = new ArrayList<>();
+    private CompletableFuture<Optional<Stored>> stored =
+            CompletableFuture.completedFuture(Optional.of(new Stored(null, Set.of(1, 2, 3))));
+
+    PartitionProblemsTest() {
+        cluster.answer(OffsetForLeaderEpochRequestData.class, request -> {
+            var response = new OffsetForLeaderEpochResponseData();
+            request.topics().forEach(topic -> response.topics()
+                    .add(new OffsetForLeaderTopicResult()
+                            .setTopic(topic.topic())
+                            .setPartitions(List.of(new EpochEndOffset()
+                                    .setPartition(topic.partitions().get(0).partition())
+                                    .setEndOffset(400)))));
+            return response;
+        });
+    }
+
+    private List<Problem> find(FakeMetadata metadata, int minInSync) {
         return PartitionProblems.find(
                 metadata.image(),
                 PartitionSurvey.of(metadata.image()),
                 COMMANDS,
                 topic -> !topic.equals("secret"),
-                topic -> minInSync);
+                topic -> minInSync,
+                new LeaderlessProblems(cluster.brokers, partition -> {
+                    asked.add(partition.name());
+                    return stored;
+                }));
     }
 
     private static List<String> titles(List<Problem> problems) {
@@ -59,11 +94,42 @@ class PartitionProblemsTest {
         assertEquals(
                 "bin/kafka-topics.sh --bootstrap-server host:9092 --describe --unavailable-partitions",
                 find(lost, 1).get(0).command());
+        assertEquals(
+                "bin/kafka-topics.sh --bootstrap-server host:9092 --describe --topic orders",
+                find(lost, 1).get(1).command());
         FakeMetadata replaceable = new FakeMetadata(1, 1).with("orders", 7, -1, List.of(3, 1), List.of(3));
         assertEquals(
                 "bin/kafka-leader-election.sh --bootstrap-server host:9092 --election-type unclean --topic orders"
                         + " --partition 7",
-                find(replaceable, 1).get(0).command());
+                find(replaceable, 1).get(1).command());
+    }
+
+    @Test
+    void shouldAskZooKeeperAndTheReplicasAboutTheFirstPartitions() {
+        FakeMetadata metadata = new FakeMetadata(1, 1);
+        IntStream.range(0, 10).forEach(index -> metadata.with("orders", index, -1, List.of(3, 1, 2), List.of(3)));
+        var eligible = new EligibleReplicas(3, 2, 0, List.of(2), List.of());
+        stored = CompletableFuture.completedFuture(Optional.of(new Stored(eligible, Set.of(1, 2, 3))));
+
+        List<Problem> problems = find(metadata, 2);
+
+        assertEquals(3, asked.size());
+        assertEquals("10 partitions without a leader", problems.get(0).title());
+        assertTrue(problems.get(0).explanation().contains("only the first"));
+        assertEquals("orders-0 waits for broker 2 or 3", problems.get(1).title());
+        assertTrue(problems.get(1).explanation().contains("from offset 400 on"), problems::toString);
+    }
+
+    @Test
+    void shouldSayWhatItKnowsIfZooKeeperAndAReplicaDoNotAnswer() {
+        stored = new CompletableFuture<>();
+        cluster.silent.add(1);
+
+        Problem problem = find(new FakeMetadata(1, 1).with("orders", 0, -1, List.of(3, 1), List.of(3)), 2)
+                .get(1);
+
+        assertEquals("orders-0 has no leader", problem.title());
+        assertTrue(problem.explanation().contains("has not said where its log ends"), problem::explanation);
     }
 
     @Test
@@ -74,7 +140,7 @@ class PartitionProblemsTest {
         Problem problem = find(metadata, 1).get(0);
         assertEquals("2 partitions without a leader", problem.title());
         assertTrue(problem.explanation().contains("orders-0 and 1 more"), problem::explanation);
-        assertTrue(!problem.toString().contains("secret"), problem::toString);
+        assertFalse(find(metadata, 1).toString().contains("secret"));
     }
 
     @Test
@@ -96,12 +162,12 @@ class PartitionProblemsTest {
         assertTrue(find(metadata, 1).get(0).explanation().contains("start a new broker with broker.id=3"));
 
         String advice = find(metadata.with("orders", 1, -1, List.of(3, 1), List.of(3)), 1)
-                .get(1)
+                .get(2)
                 .explanation();
 
         assertFalse(advice.contains("start a new broker"), advice);
         assertTrue(advice.contains("Do not start an empty broker"), advice);
-        assertTrue(advice.contains("leader of 1 partition without a leader"), advice);
+        assertTrue(advice.contains("holds 1 partition without a leader"), advice);
     }
 
     @Test
@@ -112,7 +178,10 @@ class PartitionProblemsTest {
 
         List<Problem> problems = find(metadata, 1);
 
-        assertEquals(List.of("1 partition without a leader"), titles(problems), "it does not catch up");
-        assertFalse(problems.get(0).command().contains("unclean"), "it cannot be elected");
+        assertEquals(
+                List.of("1 partition without a leader", "orders-0 waits for broker 1"),
+                titles(problems),
+                "it does not catch up");
+        assertFalse(problems.get(1).command().contains("unclean"), "it cannot be elected");
     }
 }
