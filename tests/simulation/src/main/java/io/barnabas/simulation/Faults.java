@@ -79,7 +79,7 @@ final class Faults {
 
     private void strike() {
         SimBroker broker = brokers.get(random.nextInt(brokers.size()));
-        switch (random.nextInt(22)) {
+        switch (random.nextInt(24)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);
             case 4, 5 -> pause(broker);
@@ -98,6 +98,7 @@ final class Faults {
             case 17 -> ApacheController.takeOver(cluster.zooKeeper().server(), queue);
             case 18 -> diskFaults.fill(broker, soon());
             case 19, 20 -> diskFaults.interrupt(broker, powerFails ? this::losePower : this::kill);
+            case 21, 22 -> strikeLast(broker);
             default -> other(broker);
         }
     }
@@ -135,7 +136,6 @@ final class Faults {
         if (broker.isAlive()) {
             queue.note("kill -9 of " + broker.process());
             broker.kill();
-            cluster.histories().judgeDamage();
         }
         queue.afterMs(soon(), "start", broker::start);
     }
@@ -151,7 +151,6 @@ final class Faults {
                     if (!process.isPaused() && random.nextBoolean()) {
                         queue.note(process + " stops cleanly");
                         broker.stop();
-                        cluster.histories().judgeDamage();
                     }
                     kill(broker);
                 }
@@ -166,8 +165,36 @@ final class Faults {
         queue.note("the machine of " + broker.process() + " loses power");
         var before = cluster.histories().ends(broker);
         broker.losePower();
+        if (random.nextInt(4) == 0) {
+            queue.note("broker " + broker.id() + " gets empty disks");
+            broker.disk().wipe();
+        }
         cluster.histories().onPowerLoss(broker, before);
         queue.afterMs(soon(), "start", broker::start);
+    }
+
+    /** The other brokers stop or die one after the other, or all at once. Then the last one loses power. */
+    private void strikeLast(SimBroker last) {
+        if (!powerFails) {
+            return;
+        }
+        int stepMs = random.nextBoolean() ? 0 : 1 + random.nextInt(1_500);
+        int atMs = 0;
+        for (SimBroker broker : brokers) {
+            if (broker != last) {
+                later(atMs, random.nextBoolean() ? () -> kill(broker) : () -> stop(broker));
+                atMs += stepMs;
+            }
+        }
+        later(atMs, () -> losePower(last));
+    }
+
+    private void later(int delayMs, Runnable fault) {
+        queue.afterMs(delayMs, "fault", () -> {
+            if (!stopped) {
+                fault.run();
+            }
+        });
     }
 
     private void pause(SimBroker broker) {
@@ -177,7 +204,6 @@ final class Faults {
         }
         queue.note(process + " is stopped (SIGSTOP)");
         process.pause();
-        cluster.histories().judgeDamage();
         queue.afterMs(soon(), "SIGCONT", () -> {
             if (process.isAlive() && process.isPaused()) {
                 queue.note(process + " goes on (SIGCONT)");

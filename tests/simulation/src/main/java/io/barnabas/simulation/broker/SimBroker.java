@@ -307,8 +307,7 @@ public final class SimBroker {
         BrokerRegistration registration = new BrokerRegistration(
                 id, List.of(endPoint), Optional.empty(), -1, time.milliseconds(), BrokerRegistration.NO_EPOCH);
         ScheduledExecutorService main = thread("main");
-        coordination
-                .registerBroker(registration)
+        broker.register(registration)
                 .whenComplete((epoch, thrown) -> main.execute(() -> {
                     if (thrown != null) {
                         startAgainLater("could not register: " + thrown.getMessage());
@@ -346,7 +345,7 @@ public final class SimBroker {
     public void stop() {
         process.end();
         storage.manager().checkpointHighWatermarks();
-        storage.manager().shutdown(coordination.brokerEpoch());
+        storage.manager().shutdown(coordination.lastBrokerEpoch());
     }
 
     /** Whether a log directory is offline, or is going to fail. Only a restart mends it. */

@@ -130,6 +130,12 @@ public final class Checker {
 
     private void change(Invariant.Replica replica, Seen last) {
         WatchedLog log = replica.log();
+        if (last.state == null || log.truncations() != last.truncations) {
+            PartitionHistory history = replica.history();
+            log.files().batches().stream()
+                    .filter(batch -> batch.baseOffset() >= history.committedEnd())
+                    .forEach(batch -> history.transactions.onLoaded(batch.view()));
+        }
         if (replica.state() != last.state) {
             note(replica, last.state);
             invariants.forEach(invariant ->

@@ -89,7 +89,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
             }
             boolean counts = !batch.view().isControlBatch()
                     && (!batch.view().isTransactional()
-                            || Boolean.TRUE.equals(history.transactions.outcome(batch.baseOffset())));
+                            || Boolean.TRUE.equals(history.transactions.outcome(batch.view())));
             if (counts) {
                 for (Record record : batch.view()) {
                     newest.put(record.key(), new Newest(record, history.committedAtMs.get(i)));

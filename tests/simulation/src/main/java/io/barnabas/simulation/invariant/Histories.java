@@ -5,6 +5,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.TopicAssignment;
@@ -22,6 +24,7 @@ import java.util.regex.Pattern;
 
 /** Records what happened, for the invariants. It changes nothing in the cluster. */
 public final class Histories {
+    private static final int MIN_ISR = 2;
     private static final Pattern TOPIC = Pattern.compile("/brokers/topics/([^/]+)");
     private static final Pattern STATE = Pattern.compile("/brokers/topics/([^/]+)/partitions/(\\d+)/state");
 
@@ -30,6 +33,7 @@ public final class Histories {
     private final Map<String, PartitionHistory> partitions = new TreeMap<>();
     private final Map<String, TopicAssignment> topics = new TreeMap<>();
     private int forgiven;
+    private boolean apacheControls;
 
     public Histories(List<SimBroker> brokers, InMemoryMetadataServer store) {
         this.brokers = brokers;
@@ -95,7 +99,11 @@ public final class Histories {
             history.stateBefore = history.state;
             history.state = TopicPartitionZNode.decode(
                     partition, node.data(), node.stat().version());
+            onState(history, node);
             return history;
+        }
+        if (write instanceof Write.Create create && create.path().equals(ControllerZNode.PATH)) {
+            apacheControls = ControllerZNode.decode(create.data()) >= brokers.size();
         }
         Matcher topic = TOPIC.matcher(write.path());
         if (topic.matches()) {
@@ -104,6 +112,7 @@ public final class Histories {
                 topics.remove(topic.group(1));
             } else {
                 topics.put(topic.group(1), TopicZNode.decode(topic.group(1), node.data()));
+                judgeDamage();
             }
         }
         return null;
@@ -126,6 +135,7 @@ public final class Histories {
      * ones.
      */
     public void onPowerLoss(SimBroker broker, Map<PartitionHistory, Long> before) {
+        judgeDamage();
         ends(broker).forEach((history, end) -> {
             if (end < before.get(history)) {
                 history.damaged.merge(broker.id(), before.get(history), Math::max);
@@ -135,36 +145,54 @@ public final class Histories {
     }
 
     /**
-     * Decides which records are not guaranteed any more. With min.insync.replicas=2 a record survives the loss of one
-     * copy. It may be lost if one disk has lost it and, before that copy was restored, no other member of the in-sync
-     * set was undamaged and connected to ZooKeeper. Then two of the guaranteed copies were missing at once.
+     * Decides which records are not guaranteed any more. With a minimum of M in-sync replicas, a record survives as long as
+     * at most M - 1 replicas have lost data and not got it back. It does not matter who is alive, or in the in-sync set.
+     * A copy that a cancelled reassignment deletes is lost too.
      */
     public void judgeDamage() {
         for (PartitionHistory history : partitions.values()) {
-            if (history.damaged.isEmpty() || history.forgiven) {
+            if (history.damaged.isEmpty() || !exists(history)) {
                 continue;
             }
+            List<Integer> replicas = replicas(history);
             history.damaged.entrySet().removeIf(entry -> {
                 LogFiles log = log(entry.getKey(), history);
-                return log == null || log.endOffset() >= entry.getValue() && history.whatIsMissing(log) == null;
+                return !replicas.contains(entry.getKey())
+                        || log != null && log.endOffset() >= entry.getValue() && history.whatIsMissing(log) == null;
             });
-            if (!history.damaged.isEmpty() && history.state != null && !someMemberIsWhole(history)) {
+            long lost = history.damaged.size()
+                    + history.guarantors.stream()
+                            .filter(id -> !replicas.contains(id))
+                            .count();
+            boolean promised = history.guarantors.isEmpty() || lost < Math.min(MIN_ISR, history.guarantors.size());
+            if (!history.damaged.isEmpty() && !promised) {
                 history.forgiven = true;
                 forgiven++;
             }
         }
     }
 
-    private boolean someMemberIsWhole(PartitionHistory history) {
-        for (int id : history.state.leaderAndIsr().isr()) {
-            SimBroker broker = brokers.get(id);
-            if (!history.damaged.containsKey(id)
-                    && broker.isServing()
-                    && broker.session().isConnected()) {
-                return true;
-            }
+    private List<Integer> replicas(PartitionHistory history) {
+        return topics.get(history.partition.topic())
+                .partitions()
+                .get(history.partition.partition())
+                .replicas();
+    }
+
+    /** Apache's controller keeps no eligible replicas, and knows nothing of unclean starts. */
+    private void onState(PartitionHistory history, Node node) {
+        List<Integer> isr = history.state.leaderAndIsr().isr();
+        if (apacheControls) {
+            history.guarantors = isr.stream().anyMatch(history.damaged::containsKey) ? isr.subList(0, 1) : isr;
+        } else if (isr.size() >= Math.min(MIN_ISR, replicas(history).size())) {
+            history.guarantors = isr;
         }
-        return false;
+        Node eligible = store.peek(EligibleReplicasZNode.path(history.partition));
+        history.eligible =
+                eligible == null || eligible.stat().mzxid() != node.stat().mzxid()
+                        ? List.of()
+                        : EligibleReplicasZNode.decode(history.partition, eligible.data())
+                                .eligible();
     }
 
     /** Returns the committed end of a partition; -1 if nothing is guaranteed any more. */

@@ -3,8 +3,9 @@ package io.barnabas.simulation.invariant;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.partition.Leader;
 import io.barnabas.simulation.disk.StoredBatch;
+import java.util.List;
 
-/** Checks that the in-sync set in ZooKeeper contains only replicas that have all committed records. */
+/** Checks that the in-sync and the eligible replicas in ZooKeeper have all committed records. */
 final class InSyncMeansComplete extends Invariant {
     InSyncMeansComplete(Histories histories) {
         super(histories);
@@ -26,12 +27,17 @@ final class InSyncMeansComplete extends Invariant {
         if (history.state == null || history.forgiven) {
             return;
         }
-        for (int id : history.state.leaderAndIsr().isr()) {
+        check(history, history.state.leaderAndIsr().isr(), "is in sync with ");
+        check(history, history.eligible, "is eligible to lead ");
+    }
+
+    private void check(PartitionHistory history, List<Integer> replicas, String claim) {
+        for (int id : replicas) {
             if (!history.damaged.containsKey(id)) {
                 String missing = whatIsMissing(id, history);
                 if (missing != null) {
-                    violated("broker " + id + " is in sync with " + history + " says ZooKeeper ("
-                            + history.state.leaderAndIsr() + "), but " + missing);
+                    violated("broker " + id + " " + claim + history + " says ZooKeeper (" + history.state.leaderAndIsr()
+                            + "), but " + missing);
                 }
             }
         }

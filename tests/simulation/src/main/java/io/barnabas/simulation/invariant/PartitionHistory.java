@@ -28,11 +28,17 @@ public final class PartitionHistory {
      * up.
      */
     final Map<Integer, Long> damaged = new TreeMap<>();
+    /** The last in-sync set that was large enough to commit records. */
+    List<Integer> guarantors = List.of();
+
+    /** The eligible leader replicas in ZooKeeper. */
+    List<Integer> eligible = List.of();
+
     /** The state in ZooKeeper, null before the first. */
     PartitionRegistration state;
     /** The state before that. */
     PartitionRegistration stateBefore;
-    /** Whether more disks lost data at once than the in-sync set tolerates. The records are then no longer guaranteed. */
+    /** Whether more disks lost data at once than min.insync.replicas tolerates. The records are then no longer guaranteed. */
     boolean forgiven;
 
     PartitionHistory(Uuid topicId, TopicPartition partition) {

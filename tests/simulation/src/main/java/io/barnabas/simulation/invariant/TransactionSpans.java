@@ -1,5 +1,6 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +11,32 @@ final class TransactionSpans {
     private final Map<Long, TransactionSpan> open = new TreeMap<>();
     private final Map<Long, Boolean> outcomes = new HashMap<>();
 
+    /** By producer id, an uncommitted marker that a replica had when it loaded its producers. */
+    private final Map<Long, RecordBatch> loadedMarkers = new HashMap<>();
+
+    /**
+     * A snapshot in Apache's format does not say that a marker is above the high watermark. So after a start or a
+     * truncation, a replica may show such a transaction as ended. It must then really end that way: see {@link #contradicts}.
+     */
+    void onLoaded(RecordBatch uncommitted) {
+        if (uncommitted.isControlBatch() && uncommitted.endTransactionMarker() != null) {
+            loadedMarkers.putIfAbsent(uncommitted.producerId(), uncommitted);
+        }
+    }
+
+    /** Whether a replica may have shown the producer's open transaction with another outcome. Call before {@link #end}. */
+    boolean contradicts(RecordBatch marker, boolean commit) {
+        return Boolean.valueOf(!commit).equals(loadedOutcome(marker.producerId()));
+    }
+
+    private Boolean loadedOutcome(long producerId) {
+        TransactionSpan span = open.get(producerId);
+        RecordBatch marker = loadedMarkers.get(producerId);
+        return span == null || marker == null || marker.baseOffset() <= span.firstOffset
+                ? null
+                : marker.endTransactionMarker().controlType() == ControlRecordType.COMMIT;
+    }
+
     /** A transactional batch is committed; returns the span it belongs to. */
     TransactionSpan begin(RecordBatch batch) {
         TransactionSpan span = open.computeIfAbsent(batch.producerId(), id -> new TransactionSpan(batch.baseOffset()));
@@ -19,6 +46,7 @@ final class TransactionSpans {
 
     /** A marker is committed; returns the span that it ends, null when there is none. */
     TransactionSpan end(RecordBatch marker, boolean commit) {
+        loadedMarkers.remove(marker.producerId());
         TransactionSpan span = open.remove(marker.producerId());
         if (span != null) {
             span.batches.forEach(offset -> outcomes.put(offset, commit));
@@ -27,15 +55,18 @@ final class TransactionSpans {
     }
 
     /** Returns whether the batch's transaction was committed. Returns null if it is open or the batch is not transactional. */
-    Boolean outcome(long baseOffset) {
-        return outcomes.get(baseOffset);
+    Boolean outcome(RecordBatch batch) {
+        Boolean known = outcomes.get(batch.baseOffset());
+        return known != null ? known : loadedOutcome(batch.producerId());
     }
 
     /** Returns the last stable offset of a log that is committed up to {@code committedEnd}. */
     long lastStableOffset(long committedEnd) {
         long stable = committedEnd;
-        for (TransactionSpan span : open.values()) {
-            stable = Math.min(stable, span.firstOffset);
+        for (Map.Entry<Long, TransactionSpan> span : open.entrySet()) {
+            if (loadedOutcome(span.getKey()) == null) {
+                stable = Math.min(stable, span.getValue().firstOffset);
+            }
         }
         return stable;
     }

@@ -91,8 +91,7 @@ public final class TransactionalWitness implements TransactionWitness {
         MemoryRecords records = data.records() == null ? MemoryRecords.EMPTY : (MemoryRecords) data.records();
         for (RecordBatch batch : records.batches()) {
             if (batch.isTransactional() && !batch.isControlBatch()) {
-                String wrong =
-                        wrong(history.transactions.outcome(batch.baseOffset()), delivered.contains(batch.baseOffset()));
+                String wrong = wrong(history.transactions.outcome(batch), delivered.contains(batch.baseOffset()));
                 if (wrong != null) {
                     fail("ReadersSeeWhatIsCommitted", partition + " at offset " + batch.baseOffset() + ": " + wrong);
                 }

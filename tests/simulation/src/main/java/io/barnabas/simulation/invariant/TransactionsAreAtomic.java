@@ -80,6 +80,10 @@ final class TransactionsAreAtomic extends Invariant {
             return;
         }
         boolean commit = marker.controlType() == ControlRecordType.COMMIT;
+        if (history.transactions.contradicts(batch, commit) && isPromised()) {
+            violated("producer " + batch.producerId() + " has had markers of both kinds for one transaction in "
+                    + history);
+        }
         TransactionSpan span = history.transactions.end(batch, commit);
         if (span == null || !isPromised()) {
             return;
