@@ -1,7 +1,19 @@
 package io.barnabas.tests.integration;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Injects faults into a cluster under load. After each fault, waits until the load continues and all replicas are in sync. */
 final class Faults {
@@ -94,6 +106,51 @@ final class Faults {
         cluster.brokers().forEach(broker -> broker.launch(broker.product()));
         cluster.brokers().forEach(ClusterBroker::awaitStarted);
         awaitWhole();
+    }
+
+    /** The followers stop one after the other. Then the leader, alone in the in-sync sets, gets an empty disk and starts first. */
+    void replaceDiskOfLastReplica() {
+        ClusterBroker last = cluster.broker(admin.leader("orders", 0));
+        say("empty disk for the last in-sync replica " + last.id());
+        List<ClusterBroker> others =
+                cluster.brokers().stream().filter(broker -> broker != last).toList();
+        others.forEach(ClusterBroker::terminate);
+        last.kill();
+        files(last.dataDir()).forEach(File::delete);
+        restart(last);
+        others.forEach(this::restart);
+        awaitWhole();
+    }
+
+    /** All brokers die at once, and a leader loses the records that it has written last. */
+    void cutPower() {
+        ClusterBroker leader = cluster.broker(admin.leader("orders", 0));
+        say("power cut, in which " + leader.id() + " loses its page cache");
+        Map<File, Long> flushed = files(leader.dataDir()).stream()
+                .filter(file -> file.getName().endsWith(".log"))
+                .collect(Collectors.toMap(file -> file, File::length));
+        awaitProgress();
+        cluster.brokers().forEach(ClusterBroker::kill);
+        flushed.forEach(Faults::truncate);
+        cluster.brokers().forEach(this::restart);
+        awaitWhole();
+    }
+
+    /** Everything in a directory, children first. */
+    private static List<File> files(Path directory) {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            return paths.sorted(Comparator.reverseOrder()).map(Path::toFile).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void truncate(File file, long size) {
+        try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.WRITE)) {
+            channel.truncate(size);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void isolateLeader(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {

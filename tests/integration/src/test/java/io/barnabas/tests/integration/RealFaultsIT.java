@@ -64,6 +64,17 @@ class RealFaultsIT {
     }
 
     @Test
+    void shouldLoseNothingWhenOneReplicaLosesData() {
+        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
+                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
+            play(cluster, faults -> {
+                faults.replaceDiskOfLastReplica();
+                faults.cutPower();
+            });
+        }
+    }
+
+    @Test
     void shouldLoseNothingWhenTheNetworkIsCut() {
         String obstacle = NetworkNamespaces.obstacle();
         assumeTrue(obstacle.isEmpty(), "skipped: network namespaces cannot be made here (" + obstacle + ")");
@@ -96,7 +107,9 @@ class RealFaultsIT {
                         faults::killCoordinator,
                         () -> faults.killZooKeeperLeader(zooKeeper),
                         faults::restartInTurns,
-                        faults::killEverybody);
+                        faults::killEverybody,
+                        faults::replaceDiskOfLastReplica,
+                        faults::cutPower);
                 while (System.nanoTime() < end) {
                     all.get(random.nextInt(all.size())).run();
                 }
