@@ -100,6 +100,19 @@ public sealed interface ControllerEvent {
         }
     }
 
+    /**
+     * The answer to a request for one registration of a broker. If the broker has registered again while the answer was in
+     * the queue, it would be taken for the answer to a newer request.
+     */
+    record AnswerOf(int brokerId, long brokerEpoch, ControllerEvent answer) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            BrokerRegistration broker =
+                    controller.context().liveOrShuttingDownBrokers().get(brokerId);
+            return broker != null && broker.epoch() == brokerEpoch ? answer.decide(controller) : Decision.NONE;
+        }
+    }
+
     /** A broker has answered LeaderAndIsr. The offline replicas are in a failed log directory. */
     record LeaderAndIsrResponseReceived(int brokerId, Set<TopicPartition> online, Set<TopicPartition> offline)
             implements ControllerEvent {

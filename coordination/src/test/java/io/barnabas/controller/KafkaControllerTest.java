@@ -433,6 +433,24 @@ class KafkaControllerTest {
     }
 
     @Test
+    void shouldNotTakeAnAnswerForAnOldRegistrationForTheAnswerToTheRetry() {
+        // Given
+        Transcript transcript = withT();
+        transcript.on(new TopicDeletion(Set.of("t")));
+        transcript.on(new StopReplicaResponseReceived(1, Map.of(T0, Errors.NONE)));
+        transcript.on(new BrokerChange(List.of(broker(1, 101), broker(2, 500))));
+
+        // When
+        transcript.on(new ControllerEvent.AnswerOf(
+                2, 102, new StopReplicaResponseReceived(2, Map.of(T0, Errors.STALE_BROKER_EPOCH))));
+        String done = transcript.on(
+                new ControllerEvent.AnswerOf(2, 500, new StopReplicaResponseReceived(2, Map.of(T0, Errors.NONE))));
+
+        // Then
+        assertEquals("remove topic t\n", done);
+    }
+
+    @Test
     void shouldRefuseDeletionsThatAreNotEnabled() {
         // Given
         Transcript transcript = new Transcript("3.9-IV0", false);

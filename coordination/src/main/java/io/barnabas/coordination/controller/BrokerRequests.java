@@ -11,6 +11,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ControllerEffect;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.coordination.BrokerChannel;
+import io.barnabas.metadata.BrokerRegistration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,11 +32,14 @@ final class BrokerRequests {
 
     void send(ControllerEffect.SendRequest send) {
         unanswered.onSent(send);
+        BrokerRegistration broker =
+                term.kafka().context().liveOrShuttingDownBrokers().get(send.brokerId());
+        long epoch = broker == null ? BrokerRegistration.NO_EPOCH : broker.epoch();
         channel.send(
                 send.brokerId(),
                 send.request(),
                 send.version(),
-                response -> term.execute(() -> onResponse(send, response)));
+                response -> term.execute(() -> onResponse(send, epoch, response)));
     }
 
     void removeBroker(int brokerId) {
@@ -43,18 +47,19 @@ final class BrokerRequests {
         unanswered.onBrokerRemoved(brokerId);
     }
 
-    private void onResponse(ControllerEffect.SendRequest sent, ApiMessage response) {
+    private void onResponse(ControllerEffect.SendRequest sent, long epoch, ApiMessage response) {
         unanswered.onAnswered(sent);
         if (sent.request() instanceof StopReplicaRequestData request
                 && response instanceof StopReplicaResponseData answer) {
-            onStopReplicaResponse(sent.brokerId(), request, answer);
+            onStopReplicaResponse(sent.brokerId(), epoch, request, answer);
         } else if (response instanceof LeaderAndIsrResponseData answer && answer.errorCode() == Errors.NONE.code()) {
-            onLeaderAndIsrResponse(sent.brokerId(), answer);
+            onLeaderAndIsrResponse(sent.brokerId(), epoch, answer);
         }
         term.wake();
     }
 
-    private void onStopReplicaResponse(int brokerId, StopReplicaRequestData request, StopReplicaResponseData answer) {
+    private void onStopReplicaResponse(
+            int brokerId, long epoch, StopReplicaRequestData request, StopReplicaResponseData answer) {
         Map<TopicPartition, Errors> outcome = new TreeMap<>();
         Errors whole = Errors.forCode(answer.errorCode());
         request.topicStates().forEach(topic -> topic.partitionStates().stream()
@@ -69,12 +74,13 @@ final class BrokerRequests {
                         new TopicPartition(error.topicName(), error.partitionIndex()),
                         (partition, before) -> whole == Errors.NONE ? Errors.forCode(error.errorCode()) : whole));
         if (!outcome.isEmpty()) {
-            term.submit(new ControllerEvent.StopReplicaResponseReceived(brokerId, outcome));
+            term.submit(new ControllerEvent.AnswerOf(
+                    brokerId, epoch, new ControllerEvent.StopReplicaResponseReceived(brokerId, outcome)));
         }
     }
 
     /** Failed log directories appear as errors of their replicas. Other replicas have no entry. */
-    private void onLeaderAndIsrResponse(int brokerId, LeaderAndIsrResponseData answer) {
+    private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData answer) {
         Set<TopicPartition> online = new TreeSet<>();
         Set<TopicPartition> offline = new TreeSet<>();
         answer.partitionErrors().forEach(error -> sort(error, Optional.of(error.topicName()), online, offline));
@@ -84,7 +90,8 @@ final class BrokerRequests {
         });
         Set<TopicPartition> known = term.kafka().context().replicasOnOfflineDirs(brokerId);
         if (!offline.isEmpty() || online.stream().anyMatch(known::contains)) {
-            term.submit(new ControllerEvent.LeaderAndIsrResponseReceived(brokerId, online, offline));
+            term.submit(new ControllerEvent.AnswerOf(
+                    brokerId, epoch, new ControllerEvent.LeaderAndIsrResponseReceived(brokerId, online, offline)));
         }
     }
 

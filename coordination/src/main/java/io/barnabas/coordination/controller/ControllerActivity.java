@@ -51,7 +51,9 @@ enum ControllerActivity {
     }
 
     static ControllerActivity of(ControllerEvent event) {
-        return BY_EVENT.getOrDefault(event.getClass(), IDLE);
+        return event instanceof ControllerEvent.AnswerOf wrapped
+                ? of(wrapped.answer())
+                : BY_EVENT.getOrDefault(event.getClass(), IDLE);
     }
 
     /** The value of {@code ControllerState}. */
