@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param brokerId this broker
  * @param clusterId the cluster that it belongs to
  * @param logDirs its log directories
- * @param isReady whether it is registered in ZooKeeper and serves clients
+ * @param isReady whether it is registered in ZooKeeper, has got metadata from a controller, and serves clients
  * @param slowRequests the last ones, beginning with the newest
  * @param storedElection see {@link io.barnabas.coordination.ClusterCoordination#storedElection}
  */

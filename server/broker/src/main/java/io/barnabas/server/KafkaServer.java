@@ -227,7 +227,8 @@ public final class KafkaServer {
                 monitoring.metrics(),
                 security,
                 logManager.logDirs(),
-                () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH,
+                () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH
+                        && !broker.metadataCache().image().brokers().isEmpty(),
                 monitoring::slowRequests,
                 coordination::storedElection,
                 time);

@@ -112,7 +112,7 @@ public final class ConsoleListener implements HttpListener {
                 broker.time()));
         MetricsPage metrics = new MetricsPage(broker, groups);
         Response ok = Response.text(200, "OK");
-        Response notReady = Response.text(503, "The broker is not registered in ZooKeeper.");
+        Response notReady = Response.text(503, "The broker is not registered in ZooKeeper, or has no metadata yet.");
         sites.put("/health", (request, reply) -> reply.accept(ok));
         sites.put("/ready", (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? ok : notReady));
         sites.put(
