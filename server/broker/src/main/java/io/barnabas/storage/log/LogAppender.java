@@ -9,6 +9,7 @@ import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.producer.BatchMetadata;
 import io.barnabas.storage.validation.AppendOrigin;
@@ -233,12 +234,7 @@ final class LogAppender {
         if (local.shouldRoll(size, maxTimestamp, lastOffset)) {
             roll(firstOffset);
         }
-        for (MemoryRecords each : records) {
-            for (RecordBatch batch : each.batches()) {
-                assignEpoch(batch);
-            }
-        }
-        local.append(records, lastOffset);
+        writeWithEpochs(records, lastOffset);
         LogSegment active = local.segments().last();
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
@@ -252,10 +248,23 @@ final class LogAppender {
         }
     }
 
-    private void assignEpoch(RecordBatch batch) throws IOException {
-        int epoch = batch.partitionLeaderEpoch();
-        if (epoch >= 0) {
-            log.epochs.assign(epoch, batch.baseOffset());
+    private void writeWithEpochs(List<MemoryRecords> records, long lastOffset) throws IOException {
+        List<EpochEntry> before = log.epochs.epochEntries();
+        try {
+            for (MemoryRecords each : records) {
+                for (RecordBatch batch : each.batches()) {
+                    if (batch.partitionLeaderEpoch() >= 0) {
+                        log.epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+                    }
+                }
+            }
+            local.append(records, lastOffset);
+        } catch (IOException e) {
+            // The log stays in use if its disk is only full. An epoch without batches would hide that the log diverges.
+            if (!log.epochs.epochEntries().equals(before)) {
+                log.epochs.restore(before);
+            }
+            throw e;
         }
     }
 

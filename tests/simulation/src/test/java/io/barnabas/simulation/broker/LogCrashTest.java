@@ -11,6 +11,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.simulation.disk.SimDisk;
@@ -23,6 +24,7 @@ import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -153,7 +155,8 @@ class LogCrashTest {
                     }
                     storage.cleanOnce();
                 }
-                default -> append(log);
+                case 11 -> appendAcrossEpochs(log);
+                default -> log.appendAsFollower(batch(log.logEndOffset(), leaderEpoch));
             }
         }
 
@@ -175,10 +178,25 @@ class LogCrashTest {
             }
         }
 
-        private void append(WatchedLog log) {
+        /** If the append fails, later ones continue in the old epoch. */
+        private void appendAcrossEpochs(WatchedLog log) {
+            ByteBuffer first = batch(log.logEndOffset(), leaderEpoch).buffer();
+            ByteBuffer second = batch(log.logEndOffset() + 1, leaderEpoch + 1).buffer();
+            ByteBuffer both = ByteBuffer.allocate(first.remaining() + second.remaining());
+            try {
+                log.appendAsFollower(
+                        new MemoryRecords(both.put(first).put(second).flip()));
+            } finally {
+                // A failed volume may have kept the batches.
+                leaderEpoch += volume.isFailing() ? 1 : 0;
+            }
+            leaderEpoch++;
+        }
+
+        private MemoryRecords batch(long offset, int epoch) {
             RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE)
-                    .baseOffset(log.logEndOffset())
-                    .partitionLeaderEpoch(leaderEpoch)
+                    .baseOffset(offset)
+                    .partitionLeaderEpoch(epoch)
                     .transactional(true);
             if (random.nextInt(3) == 0) {
                 ControlRecordType type = random.nextBoolean() ? ControlRecordType.ABORT : ControlRecordType.COMMIT;
@@ -188,10 +206,10 @@ class LogCrashTest {
                                 time.milliseconds(), type, new EndTransactionMarker(type, 0).serializeValue());
             } else {
                 byte[] key = {(byte) random.nextInt(4)};
-                batch.producerState(random.nextInt(2), (short) 0, (int) log.logEndOffset())
+                batch.producerState(random.nextInt(2), (short) 0, (int) offset)
                         .append(time.milliseconds(), key, new byte[random.nextInt(100)]);
             }
-            log.appendAsFollower(batch.build());
+            return batch.build();
         }
 
         private void pass(long ms) {
