@@ -27,6 +27,10 @@ public final class LogFiles {
     private static final List<String> COMPLAINTS =
             List.of("isvalid: false", "Mismatches", "mismatch", "Exception", "not found", "Found timestamp", "corrupt");
 
+    /** After a soak, the lines of millions of records would fill the heap of the test. */
+    private static final List<String> WITHOUT_INTACT_RECORDS = List.of(
+            "bash", "-c", "set -o pipefail; \"$@\" | grep -vE '^([|] offset: |baseOffset: .* isvalid: true$)'", "-");
+
     /** Byte positions of the length and the leader epoch in a batch. */
     private static final int LENGTH_AT = 8;
 
@@ -47,11 +51,15 @@ public final class LogFiles {
         try (RunningProcess dump = ApacheKafka.java(
                 "dump",
                 work,
+                WITHOUT_INTACT_RECORDS,
+                ApacheKafka.RELEASE,
                 "kafka.tools.DumpLogSegments",
                 "--deep-iteration",
                 "--files",
                 files.stream().map(Path::toString).collect(Collectors.joining(",")))) {
-            assertEquals(0, dump.awaitExit(LIMIT), dump.transcript());
+            long megabytes =
+                    files.stream().mapToLong(file -> file.toFile().length()).sum() / 1_000_000;
+            assertEquals(0, dump.awaitExit(LIMIT.plusSeconds(megabytes)), dump::transcript);
             for (Path file : files) {
                 assertTrue(dump.said("Dumping " + file), () -> file + " was not read\n" + dump.transcript());
             }
