@@ -58,6 +58,7 @@
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <google-common-protos.version>2.63.1</google-common-protos.version>
+    <!-- config/components/plugins.xml must have the same version. -->
     <jackson.version>2.23.0</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <htmx.version>2.0.10</htmx.version>
@@ -323,7 +324,7 @@
         <artifactId>log4j-core</artifactId>
         <version>${log4j.version}</version>
       </dependency>
-      <!-- Tests only: the real thing to compare with. Nothing that ships depends on it. -->
+      <!-- The real thing to compare with, and the interfaces of plugins. It does not ship. -->
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
@@ -684,9 +685,11 @@
       </activation>
       <modules>
         <module>config/components/connect.xml</module>
+        <module>config/components/plugins.xml</module>
         <module>config/components/sql.xml</module>
         <module>config/components/tables.xml</module>
         <module>scripts/distribution/sbom/connect.xml</module>
+        <module>scripts/distribution/sbom/plugins.xml</module>
         <module>scripts/distribution/sbom/sql.xml</module>
         <module>scripts/distribution/sbom/tables.xml</module>
       </modules>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the class-data archive of one role from its class list: cds-archive.sh ROLE JAVA ARCHIVE LIBS [SQL_JARS]
+# Makes the class-data archive of one role from its class list: cds-archive.sh ROLE JAVA ARCHIVE LIBS JAR...
 # Called by kafka-run-class.sh on the first run with a JDK, and at build time. The archive is optional.
 role=$1 java=$2 archive=$3 libs=$4
 lock=$archive.lock
@@ -12,13 +12,10 @@ trap 'rm -f "$archive.$$"; rmdir "$lock" 2>/dev/null' EXIT
 # A server is starting, and others often follow. Wait, so that they get the CPU first.
 case $role in tool | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
 
-# The class path must be the same as at run time, because the JVM checks it when it maps the archive. Only the G1 collector can
+# The class path at run time must begin with this one, which the JVM checks when it maps the archive. Only the G1 collector can
 # write heap objects (strings, constant pools, the module graph) into an archive. The serial collector loads them from JDK 17 on.
 class_path=
-jars=("$libs"/*.jar)
-[ "$role" != registry ] || jars+=("$libs"/schemas/*.jar)
-[ "$role" != sql ] || jars+=("$5"/*.jar)
-for jar in "${jars[@]}"; do class_path+=${class_path:+:}$jar; done
+for jar in "${@:5}"; do class_path+=${class_path:+:}$jar; done
 # These may name another collector, or an agent.
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 classes=$libs/cds/$role.classlist

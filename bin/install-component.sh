@@ -3,7 +3,7 @@
 #
 # config/components/NAME.xml lists the jars. Maven copies them to components/NAME/libs, through the mirrors and proxies of the
 # user. If the installation cannot be written, they go to the same path below ~/.local/share/barnabas.
-# After bin/quickstart.sh, it first builds our own jars for Connect or SQL. With BARNABAS_NO_INSTALL=1 it does neither.
+# After bin/quickstart.sh, it first builds our own jars for the component. With BARNABAS_NO_INSTALL=1 it does neither.
 set -u
 name=${1-}
 bin_dir=$(cd "$(dirname "$0")" && pwd)
@@ -46,33 +46,35 @@ has_own_jar() {
   [ -f "$1" ]
 }
 
-# build_own_jars FOLDER: builds client/NAME into that folder of libs/, if the quickstart left it out. The other jars in libs/
+# build_own_jars MODULE FOLDER: builds the module into that folder of libs/, if the quickstart left it out. The other jars in libs/
 # stay as they are, because servers run on them. All components share the lock, because they need the same modules.
 build_own_jars() {
   local target=$base_dir/scripts/distribution/target
-  local folder=$target/libs/$1
+  local module=$1 folder=$target/libs/$2
   # Only a built checkout can lack them. A packaged tree has libs/ at its top.
   [[ ! -d $base_dir/libs && -d $target/libs ]] || return 0
   has_own_jar "$folder" || (
-    command -v mvn > /dev/null || die "install Maven, which builds client/$name."
+    command -v mvn > /dev/null || die "install Maven, which builds $module."
     new=$target/.$name.$$
     take_lock "$target/.build.lock"
     has_own_jar "$folder" && exit
-    say "Building client/$name (once)"
-    (cd "$base_dir" && mvn -B -Dstyle.color=never package -Dquickstart -pl "client/$name" -am) < /dev/null > "$new.log" 2>&1 ||
+    say "Building $module (once)"
+    (cd "$base_dir" && mvn -B -Dstyle.color=never package -Dquickstart -pl "$module" -am) < /dev/null > "$new.log" 2>&1 ||
       { show_errors; die "Maven failed, for the reason above."; }
-    cp -R "$base_dir/client/$name/target/quickstart/plugin" "$new" && rm -rf "$folder" && mkdir -p "${folder%/*}" &&
+    cp -R "$base_dir/$module/target/quickstart/plugin" "$new" && rm -rf "$folder" && mkdir -p "${folder%/*}" &&
       mv "$new" "$folder" || die "$folder cannot be written."
   )
 }
 
 if [ -z "$name" ] || [ ! -f "$pom" ]; then
-  say "USAGE: $0 NAME, where NAME is a file in $base_dir/config/components"
+  names=("$base_dir"/config/components/*.xml) names=("${names[@]##*/}")
+  say "USAGE: $0 NAME, where NAME is one of: ${names[*]%.xml}"
   exit 1
 fi
 case $name in
-  connect) build_own_jars plugins/barnabas || exit 1 ;;
-  sql) build_own_jars sql || exit 1 ;;
+  connect) build_own_jars client/connect plugins/barnabas || exit 1 ;;
+  plugins) build_own_jars server/plugins adapters || exit 1 ;;
+  sql) build_own_jars client/sql sql || exit 1 ;;
 esac
 for root in "$base_dir" "$user_dir"; do
   libs=$root/components/$name/libs

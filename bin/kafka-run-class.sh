@@ -126,9 +126,27 @@ can_write_cds_dir() {
   [ -w "$cds_dir" ]
 }
 
-# make_archive ROLE [SQL_JARS]: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
+# add_jars FOLDER: adds the jars that the build has listed in jars.txt to jars, and the rest to other_jars.
+add_jars() {
+  local jar listed=
+  [ ! -r "$1/jars.txt" ] || read -rd '' listed < "$1/jars.txt"
+  for jar in "$1"/*.jar; do
+    if [[ -z $listed || $'\n'$listed$'\n' = *$'\n'"${jar##*/}"$'\n'* ]]; then jars+=("$jar"); else other_jars+=("$jar"); fi
+  done
+}
+
+# find_jars ROLE: sets jars and other_jars.
+find_jars() {
+  jars=() other_jars=()
+  add_jars "$libs"
+  # The libraries for schemas, and the jars that present topics as tables.
+  case $1 in registry) add_jars "$libs/schemas" ;; sql) add_jars "$sql_jars" ;; esac
+}
+
+# make_archive ROLE: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
 make_archive() {
-  BARNABAS_CDS_OPTS=$access_opts exec "$bin_dir/cds-archive.sh" "$1" "$java" "$cds_dir/$1-$java_version$java_build.jsa" "$libs" "${2-}"
+  find_jars "$1"
+  BARNABAS_CDS_OPTS=$access_opts exec "$bin_dir/cds-archive.sh" "$1" "$java" "$cds_dir/$1-$java_version$java_build.jsa" "$libs" "${jars[@]}"
 }
 
 if $cds_only; then
@@ -239,15 +257,65 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.awt.headless=true -Dio.netty.jfr.enabled=false"
 fi
 
-# The class path always has the same order, because the JVM compares it with the archive's. The user's CLASSPATH comes last.
+# Sets plugin_jars to our adapters and Apache's jars. Fails unless install-component.sh has installed them for this release.
+find_plugin_jars() {
+  local jar folder adapters='' wanted='' found user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
+  for jar in "${jars[@]}"; do
+    case ${jar##*/} in barnabas-broker-*) adapters=$libs/adapters/barnabas-plugins-${jar##*/barnabas-broker-} ;; esac
+  done
+  [[ -r $adapters && -r $base_dir/config/components/plugins.xml ]] || return 1
+  read -rd '' wanted < "$base_dir/config/components/plugins.xml"
+  [ -O "$user_dir" ] || user_dir=$base_dir
+  for folder in {"$base_dir","$user_dir"}/components/plugins/libs; do
+    [ -r "$folder/pom.xml" ] || continue
+    read -rd '' found < "$folder/pom.xml"
+    [ "$found" != "$wanted" ] || { plugin_jars=("$adapters" "$folder/*"); return 0; }
+  done
+  return 1
+}
+
+# An agent runs before the broker reads its settings, and may use Apache's classes. Prometheus' exporter reads only JMX.
+has_agent() {
+  local option
+  for option in $options; do [[ $option != -javaagent:* || $option = *jmx_prometheus* ]] || return 0; done
+  return 1
+}
+
+# names_plugin_of_apache ARGUMENT...: Apache's own reporters and SASL handlers are plugins without a jar of their own.
+names_plugin_of_apache() {
+  local word line plugin='^[^#!]*(kafka\.metrics\.reporters[ =:]+[^ =:[:cntrl:]]|(Unsecured[A-Za-z]*|Client)CallbackHandler)'
+  for word; do
+    [[ ! $word =~ $plugin ]] || return 0
+    # The files of other commands can be large.
+    word=${word#--preflight=}
+    [[ ($role = broker || $class = *.DoctorCommand || $word = *.properties) && -f $word && -r $word ]] || continue
+    while read -r line || [ -n "$line" ]; do [[ ! $line =~ $plugin ]] || return 0; done < "$word"
+  done
+  return 1
+}
+
+find_jars $role
+# The console tools need the libraries for schemas with Confluent's formatter or reader.
+case "$role $*" in tool\ *io.confluent.kafka.formatter.*) add_jars "$libs/schemas" ;; esac
+
+# The class of an application may come with another release of Apache's jars, so only our own classes get the component.
+plugin_jars=()
+case $role:$class in broker:* | registry:* | tool:io.barnabas.tools.*)
+  if ! find_plugin_jars; then
+    [ $role != broker ] || ! has_agent ||
+      echo "If a Java agent needs classes of Apache Kafka, install or update them with: $base_dir/bin/install-component.sh plugins" >&2
+  elif [[ ${#other_jars[@]} = 0 && -z ${CLASSPATH-} ]] && ! has_agent && ! names_plugin_of_apache "$@"; then
+    plugin_jars=()
+  fi
+esac
+
+# Our jars come first, and always in the same order. So no other jar hides their classes, and the class-data archive still fits.
 class_path=
-jars=("$libs"/*.jar)
-# The registry needs the libraries for schemas. So do the console tools with Confluent's formatter or reader.
-case "$role $*" in registry\ * | *io.confluent.kafka.formatter.*) jars+=("$libs"/schemas/*.jar) ;; esac
-# The jars that present topics as tables.
-[ $role != sql ] || jars+=("$sql_jars"/*.jar)
-for jar in "${jars[@]}"; do class_path+=${class_path:+:}$jar; done
+for jar in "${jars[@]}" "${plugin_jars[@]}" "${other_jars[@]}"; do class_path+=${class_path:+:}$jar; done
 class_path+=${CLASSPATH:+:$CLASSPATH}
+# Netty would load no native library at all if another release of it is on the class path too. Now it warns, and takes the first.
+netty_opts=
+[[ ${#other_jars[@]} = 0 && -z ${CLASSPATH-} ]] || netty_opts=-Dio.netty.native.detectNativeLibraryDuplicates=false
 
 # find_archive FOLDER: sets archive, and fails if that is missing or older than a jar.
 find_archive() {
@@ -332,8 +400,8 @@ arguments=$#
 # Unquoted on purpose: each of these holds several options.
 # shellcheck disable=SC2086
 set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
-  "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} -cp "$class_path" \
-  "${jvm_args[@]}" "$class" "$@"
+  $netty_opts "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
+  -cp "$class_path" "${jvm_args[@]}" "$class" "$@"
 
 if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then
   # The JVM honours quotes in its own variables, as xargs does.
@@ -359,8 +427,8 @@ cannot_write() {
 if $daemon; then
   nohup "$java" "$@" > "$LOG_DIR/$name.out" 2>&1 < /dev/null &
   # Not in the background, so that the server is the only process that is left.
-  ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role "$sql_jars") < /dev/null > /dev/null 2>&1 || :
+  ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
 else
-  ! $needs_archive || (make_archive $role "$sql_jars" < /dev/null > /dev/null 2>&1 &)
+  ! $needs_archive || (make_archive $role < /dev/null > /dev/null 2>&1 &)
   exec "$java" "$@"
 fi

@@ -16,6 +16,7 @@
 
   <modules>
     <module>broker</module>
+    <module>plugins</module>
     <module>http</module>
     <module>console</module>
     <module>schema-registry</module>

@@ -20,6 +20,7 @@
     <module>contract</module>
     <module>fuzz</module>
     <module>simulation</module>
+    <module>plugins</module>
     <module>integration</module>
     <module>streams</module>
     <module>testkit</module>
@@ -31,7 +32,7 @@
   <properties>
     <!-- JUnit tags. Each of the profiles below runs only the tests with its own tag. -->
     <tests.only />
-    <tests.without>soak,rolls,comparison</tests.without>
+    <tests.without>soak,rolls,comparison,plugins</tests.without>
   </properties>
 
   <build>
@@ -75,7 +76,7 @@
       <id>comparison</id>
       <properties>
         <tests.only>comparison</tests.only>
-        <tests.without />
+        <tests.without>plugins</tests.without>
       </properties>
     </profile>
     <profile>
@@ -84,12 +85,20 @@
       <properties>
         <tests.only>rolls</tests.only>
         <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
-        <tests.without />
+        <tests.without>plugins</tests.without>
       </properties>
       <modules>
         <module>apache-kafka/2.8.2</module>
         <module>apache-kafka/3.6.2</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Published plugins of Strimzi and OPA, which tests/plugins downloads: mvn verify -Pplugins -->
+      <id>plugins</id>
+      <properties>
+        <tests.only>plugins</tests.only>
+        <tests.without />
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -54,7 +54,28 @@ if not defined BARNABAS_SERVER set "JMX_PORT="
 if defined JMX_PORT if not defined KAFKA_JMX_OPTS set "KAFKA_JMX_OPTS=%jmx% %jmx%.authenticate=false %jmx%.ssl=false"
 if defined JMX_PORT set "KAFKA_JMX_OPTS=%KAFKA_JMX_OPTS% %jmx%.port=%JMX_PORT% %jmx%.rmi.port=%JMX_PORT%"
 
+rem Other jars in libs\ must not hide ours. Ours are named one by one only then, because a line has at most 8191 characters.
+set "other_jars=0"
+pushd "%libs%"
+if exist jars.txt for %%j in (*.jar) do set /a other_jars+=1 > nul
+if exist jars.txt for /f %%j in (jars.txt) do if exist %%j set /a other_jars-=1 > nul
+popd
 set "class_path=%libs%\*"
+if not %other_jars%==0 set "class_path="
+if not %other_jars%==0 for /f "usebackq" %%j in ("%libs%\jars.txt") do call set "class_path=%%class_path%%%libs%\%%j;"
+if not %other_jars%==0 set "class_path=%class_path:~0,-1%"
+
+rem Apache's jars for plugins, if they are installed for this release, and if a plugin may need them.
+set "plugins=%base_dir%\components\plugins\libs"
+if "%BARNABAS_SERVER%"=="zookeeper" goto without_plugins
+if not exist "%plugins%\pom.xml" goto without_plugins
+fc "%plugins%\pom.xml" "%base_dir%\config\components\plugins.xml" > nul
+if errorlevel 1 goto without_plugins
+set | findstr /c:"-javaagent:" > nul
+if errorlevel 1 if %other_jars%==0 if not defined CLASSPATH goto without_plugins
+set "class_path=%class_path%;%libs%\adapters\*;%plugins%\*"
+:without_plugins
+if not %other_jars%==0 set "class_path=%class_path%;%libs%\*"
 if defined CLASSPATH set "class_path=%class_path%;%CLASSPATH%"
 
 rem Without these, Java 24 and newer warn of native code and of sun.misc.Unsafe. Older ones accept them too.

@@ -4,7 +4,7 @@
 #   docker build -t barnabas -f scripts/container/Dockerfile .
 #   docker build -t barnabas-zookeeper --target zookeeper -f scripts/container/Dockerfile .
 #
-# Other targets are schema-registry and connect.
+# Other targets are schema-registry, connect, and plugins: a broker that can run third-party plugins.
 
 FROM eclipse-temurin:17-jre-jammy AS broker
 RUN apt-get update \
@@ -44,5 +44,12 @@ FROM broker AS connect
 COPY --from=components /opt/barnabas/components /opt/barnabas/components
 ENV BARNABAS_ROLE=connect
 EXPOSE 8083
+
+FROM maven:3.9-eclipse-temurin-17 AS plugin-jars
+COPY --from=broker /opt/barnabas /opt/barnabas
+RUN /opt/barnabas/bin/install-component.sh plugins
+
+FROM broker AS plugins
+COPY --from=plugin-jars /opt/barnabas/components /opt/barnabas/components
 
 FROM broker

@@ -141,6 +141,24 @@
               </resources>
             </configuration>
           </execution>
+          <execution>
+            <id>gather-adapters</id>
+            <phase>${tarball.phase}</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/libs/adapters</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../../server/plugins/target/plugin</directory>
+                  <includes>
+                    <include>*-${project.version}.jar</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -155,6 +173,19 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/write-commit-id.sh</executable>
+              <arguments>
+                <argument>${project.build.directory}/libs</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>list-jars</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/list-jars.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/libs</argument>
               </arguments>
@@ -214,6 +245,10 @@
                 </externalReference>
                 <externalReference>
                   <type>bom</type>
+                  <url>sbom/plugins/sbom.cdx.json</url>
+                </externalReference>
+                <externalReference>
+                  <type>bom</type>
                   <url>sbom/sql/sbom.cdx.json</url>
                 </externalReference>
                 <externalReference>
@@ -270,6 +305,13 @@
         </dependency>
         <dependency>
           <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-plugins</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
           <artifactId>barnabas-sql</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
@@ -301,6 +343,19 @@
         <dependency>
           <groupId>io.barnabas.components</groupId>
           <artifactId>component-connect</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas.components</groupId>
+          <artifactId>component-plugins</artifactId>
           <version>1</version>
           <type>pom</type>
           <scope>provided</scope>

@@ -61,6 +61,7 @@
       <outputDirectory>libs</outputDirectory>
       <includes>
         <include>**/*.jar</include>
+        <include>**/jars.txt</include>
         <include>commit-id</include>
         <include>cds/*.classlist</include>
       </includes>

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,9 @@ class LayersTest {
         "io.barnabas.coordinator..",
         "io.barnabas.storage.compaction..",
     };
+
+    /** The module server/plugins. Yammer's metrics can be extended only in their own package. */
+    private static final String[] ADAPTERS = {"io.barnabas.plugins..", "com.yammer.."};
 
     private final JavaClasses product = ProductClasses.ALL;
 
@@ -91,9 +95,24 @@ class LayersTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.barnabas.connect..", "io.barnabas.sql..")
+                .and()
+                .resideOutsideOfPackages(ADAPTERS)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.apache.kafka..")
+                .resideInAnyPackage("org.apache.kafka..", "kafka..", "com.yammer..", "scala..")
+                .check(product);
+    }
+
+    /** The adapters are on the class path only if a plugin may need them. */
+    @Test
+    void shouldReachTheAdaptersOnlyThroughPorts() {
+        assertTrue(product.contain("io.barnabas.plugins.PluginLoader"));
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ADAPTERS)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(ADAPTERS)
                 .check(product);
     }
 

@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 final class ProductClasses {
     static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.barnabas", "kafka");
+            .importPackages("io.barnabas", "kafka", "com.yammer");
 
     private ProductClasses() {}
 }

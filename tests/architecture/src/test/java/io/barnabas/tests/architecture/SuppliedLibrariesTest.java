@@ -24,6 +24,15 @@ class SuppliedLibrariesTest {
         }
     }
 
+    /** These jars share a class path with ours, and the adapters are compiled against them. */
+    @Test
+    void shouldInstallOurReleasesOfKafkaAndJacksonForPlugins() throws IOException {
+        String pom = "config/components/plugins.xml";
+        assertEquals(find("pom.xml", "<kafka.version>(.*?)<"), find(pom, "kafka_2.13</artifactId>\\s*<version>(.*?)<"));
+        assertEquals(
+                find("pom.xml", "<jackson.version>(.*?)<"), find(pom, "jackson-bom</artifactId>\\s*<version>(.*?)<"));
+    }
+
     @Test
     void shouldListTheFilesOfTheConsoleInTheSbom() throws IOException {
         String webJar = "org.webjars.npm</groupId>\\s*(<artifactId>.*?</artifactId>)";

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,23 @@ class ServicesIT {
         assertTrue(archives.size() == 1 && archives.get(0).startsWith(cache), archives::toString);
         assertEquals(
                 "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache.resolve("barnabas"))));
+    }
+
+    @Test
+    void shouldLeaveOtherJarsOutOfTheArchive() throws IOException {
+        // Given
+        Path own = Installation.write(home.resolve("libs/own.jar"));
+        Installation.write(home.resolve("libs/jars.txt"), "own.jar");
+        Path plugin = Installation.write(home.resolve("libs/a-plugin.jar"));
+        startDaemon();
+
+        // When
+        Files.setLastModifiedTime(plugin, FileTime.from(Instant.now().plusSeconds(60)));
+
+        // Then
+        List<Path> archives = archivesInUse();
+        assertEquals(1, archives.size());
+        assertTrue(Files.readString(archives.get(0)).endsWith(" -cp " + own + "\n"));
     }
 
     @Test
