@@ -87,6 +87,7 @@ final class DevelopmentServer implements AutoCloseable {
             settings.put(keyAndValue[0], keyAndValue[1]);
         }
         KafkaConfig config = KafkaConfig.of(settings);
+        config.throwIfRefused();
         config.warnings().forEach(LOG::warn);
         return config;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.config.ConfigException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,17 @@ class DevelopmentServerTest {
             assertEquals("[]", get(group("registry at ([^,]+),", line) + "/subjects"));
         }
         assertTrue(Files.notExists(Path.of(group("data is in (\\S+) until", line))), line);
+    }
+
+    @Test
+    void shouldRefuseWhatABrokerRefuses() {
+        Options options = parsed("--zookeeper-port", "0", "--override", "remote.log.storage.system.enable=true");
+
+        try (DevelopmentServer server = new DevelopmentServer(options)) {
+            ConfigException refusal = assertThrows(ConfigException.class, server::start);
+
+            assertTrue(refusal.getMessage().contains("tiered storage"), refusal.getMessage());
+        }
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
-import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.ZkConfigs;
@@ -38,43 +38,8 @@ final class ConfigAdvice {
             List.of("listener.name.", "config.providers", "authorizer.", "metrics.context.");
 
     /** Keys of features that this release does not have. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of("early.start.listeners", "kafka.metrics.reporters", "metric.reporters", "security.providers");
-
-    /** Plugins that protect something, and what each would do if this release could load it. */
-    private static final Map<String, String> GUARDS = Map.of(
-            "alter.config.policy.class.name", "veto changes of settings",
-            "client.quota.callback.class", "limit clients",
-            "create.topic.policy.class.name", "veto new topics",
-            "principal.builder.class", "decide who a client is",
-            "ssl.engine.factory.class", "protect connections",
-            "security.providers", "add cryptography",
-            "sasl.login.class", "log the broker in",
-            "sasl.login.callback.handler.class", "log the broker in",
-            "sasl.client.callback.handler.class", "log the broker in",
-            "sasl.server.callback.handler.class", "check logins");
-
-    /** Kafka's own classes, whose work is built in. */
-    private static final Set<String> BUILT_IN = Set.of(
-            "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
-            "org.apache.kafka.common.security.authenticator.DefaultLogin",
-            "org.apache.kafka.common.security.kerberos.KerberosLogin",
-            "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler",
-            "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
-            "org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerRefreshingLogin",
-            "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler",
-            "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
-            "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
-            "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory");
-
-    /** Plugins cannot be loaded. These two have built-in replacements. */
-    private static final Set<String> REPLICA_SELECTORS = Set.of(
-            "",
-            "org.apache.kafka.common.replica.LeaderSelector",
-            "org.apache.kafka.common.replica.RackAwareReplicaSelector");
-
     private static final List<String> WITHOUT_EFFECT_PREFIXES =
-            List.of("controller.quorum.", "metadata.log.", "group.share.", "group.consumer.");
+            List.of("early.start.listeners", "controller.quorum.", "metadata.log.", "group.share.", "group.consumer.");
 
     private ConfigAdvice() {}
 
@@ -82,13 +47,14 @@ final class ConfigAdvice {
     static List<String> warnings(KafkaConfig config) {
         List<String> warnings = new ArrayList<>();
         List<String> withoutEffect = new ArrayList<>();
+        boolean hasPlugins = !PluginSetting.of(config).isEmpty();
         for (String name : config.originals().keySet()) {
             if (BarnabasConfigs.DEF.key(name).isPresent()
                     || SchemaConfigs.BROKER.key(name).isPresent()) {
                 continue;
             }
             if (BrokerConfigDef.DEF.key(name).isEmpty()) {
-                unknown(config, name, warnings);
+                unknown(config, name, hasPlugins, warnings);
             } else if (isWithoutEffect(config, name)) {
                 withoutEffect.add(name);
             }
@@ -101,7 +67,7 @@ final class ConfigAdvice {
         return warnings;
     }
 
-    private static void unknown(KafkaConfig config, String name, List<String> warnings) {
+    private static void unknown(KafkaConfig config, String name, boolean hasPlugins, List<String> warnings) {
         if (FOREIGN.contains(name)
                 || startsWithAny(name, FOREIGN_PREFIXES)
                 || name.startsWith(config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX))
@@ -110,6 +76,12 @@ final class ConfigAdvice {
         }
         String successor = REMOVED.get(name);
         Optional<String> nearest = successor == null ? nearest(name) : Optional.empty();
+        if (hasPlugins && successor == null) {
+            // Nothing tells which keys a plugin reads.
+            nearest.ifPresent(known -> warnings.add(
+                    "Only plugins get the unknown configuration '" + name + "'. Did you mean '" + known + "'?"));
+            return;
+        }
         String more = ".";
         if (successor != null) {
             more = ": Kafka 3.0 dropped it, use " + successor + " instead.";
@@ -129,10 +101,7 @@ final class ConfigAdvice {
     }
 
     private static boolean isWithoutEffect(KafkaConfig config, String name) {
-        if (name.equals("replica.selector.class")) {
-            return !REPLICA_SELECTORS.contains(config.get(ReplicationConfigs.REPLICA_SELECTOR_CLASS));
-        }
-        boolean listed = WITHOUT_EFFECT.contains(name) || startsWithAny(name, WITHOUT_EFFECT_PREFIXES);
+        boolean listed = startsWithAny(name, WITHOUT_EFFECT_PREFIXES);
         Object builtIn = BrokerConfigDef.DEF.key(name).orElseThrow().defaultValue();
         Object value = config.value(name);
         return listed && !Objects.equals(value, builtIn) && !"".equals(value);
@@ -155,7 +124,7 @@ final class ConfigAdvice {
      * Returns reasons not to start: settings that require something which this release does not have. Starting without it
      * would lose data, or allow access that the operator meant to deny.
      */
-    static List<String> refusals(KafkaConfig config) {
+    static List<String> refusals(KafkaConfig config, List<PluginSetting> plugins) {
         List<String> refusals = new ArrayList<>();
         if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             refusals.add(
@@ -168,11 +137,15 @@ final class ConfigAdvice {
                     + " cannot take part. The KRaft controller would wait for this broker for ever. Run Apache Kafka on"
                     + " all brokers to migrate.");
         }
-        String authorizer = config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME);
-        if (!authorizer.isEmpty()) {
-            authorizer(config, authorizer, refusals);
+        if (AuthorizerConfig.CLASS_NAMES.contains(config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME))) {
+            try {
+                AuthorizerConfig.of(config);
+                AuthorizerConfig.separateZooKeeper(config);
+            } catch (ConfigException e) {
+                refusals.add(e.explanation());
+            }
         }
-        config.originals().keySet().stream().sorted().forEach(name -> guard(config, name, refusals));
+        plugins.forEach(plugin -> plugin(plugin, refusals));
         try {
             SchemaRegistryConfig.of(config);
         } catch (ConfigException e) {
@@ -181,32 +154,16 @@ final class ConfigAdvice {
         return refusals;
     }
 
-    private static void authorizer(KafkaConfig config, String name, List<String> refusals) {
-        if (name.equals("org.apache.kafka.metadata.authorizer.StandardAuthorizer")) {
-            refusals.add("authorizer.class.name=" + name + " keeps its ACLs in KRaft's metadata, which a cluster with"
+    private static void plugin(PluginSetting plugin, List<String> refusals) {
+        String setting = plugin.name() + "=" + plugin.className();
+        if (plugin.className().equals("org.apache.kafka.metadata.authorizer.StandardAuthorizer")) {
+            refusals.add(setting + " keeps its ACLs in KRaft's metadata, which a cluster with"
                     + " ZooKeeper does not have. Use kafka.security.authorizer.AclAuthorizer.");
-        } else if (!AuthorizerConfig.CLASS_NAMES.contains(name)) {
-            refusals.add("authorizer.class.name=" + name + " names a class that this release cannot load. Without it"
-                    + " everybody could read and write what is on this broker. Use"
-                    + " kafka.security.authorizer.AclAuthorizer, or keep Apache Kafka on this broker.");
-        } else {
-            try {
-                AuthorizerConfig.of(config);
-                AuthorizerConfig.separateZooKeeper(config);
-            } catch (ConfigException e) {
-                refusals.add(e.explanation());
-            }
-        }
-    }
-
-    private static void guard(KafkaConfig config, String name, List<String> refusals) {
-        // The prefixes of listeners and of SASL mechanisms.
-        String key = name.replaceFirst("^listener\\.name\\.[^.]+\\.", "").replaceFirst("^[^.]+\\.(?=sasl\\.)", "");
-        String purpose = GUARDS.get(key);
-        String value = Objects.toString(config.originals().get(name), "").trim();
-        if (purpose != null && !value.isEmpty() && !BUILT_IN.contains(value)) {
-            refusals.add(name + "=" + value + " names a class that should " + purpose
-                    + ", and this release cannot load it. Keep Apache Kafka on this broker until it can.");
+        } else if (!plugin.kind().isSupported()) {
+            refusals.add(setting + " names a kind of plugin that this release does not support (see docs/plugins.md)."
+                    + " Remove the setting, or keep Apache Kafka on this broker.");
+        } else if (!PluginAdapters.areAvailable()) {
+            refusals.add(PluginAdapters.whyUnavailable(plugin.name(), plugin.className()));
         }
     }
 

@@ -47,7 +47,12 @@ public final class KafkaConfig {
      * @throws ConfigException when a value cannot be used; its message is one line naming key and value
      */
     public static KafkaConfig of(Map<String, String> settings) {
-        return new KafkaConfig(withSynonyms(ConfigProviders.resolve(settings)));
+        return ofResolved(ConfigProviders.resolve(settings));
+    }
+
+    /** Asks no configuration provider, so it does not block. */
+    static KafkaConfig ofResolved(Map<String, String> settings) {
+        return new KafkaConfig(withSynonyms(settings));
     }
 
     /** broker.id and node.id are two names of the same setting. */
@@ -250,12 +255,18 @@ public final class KafkaConfig {
 
     /** Reasons not to start: settings that require a protection which this release does not have. Normally empty. */
     public List<String> refusals() {
-        return ConfigAdvice.refusals(this);
+        return ConfigAdvice.refusals(this, PluginSetting.of(this));
     }
 
-    /** @throws ConfigException with the first of the {@link #refusals} */
+    /**
+     * Leaves out the reporters, which are checked when they are added. One that is stored in ZooKeeper must not stop all brokers.
+     *
+     * @throws ConfigException with the first of the other {@link #refusals}
+     */
     public void throwIfRefused() {
-        List<String> refusals = refusals();
+        List<PluginSetting> plugins = PluginSetting.of(this);
+        plugins.removeIf(plugin -> plugin.kind() == PluginSetting.Kind.METRICS_REPORTER);
+        List<String> refusals = ConfigAdvice.refusals(this, plugins);
         if (!refusals.isEmpty()) {
             throw new ConfigException(refusals.get(0));
         }

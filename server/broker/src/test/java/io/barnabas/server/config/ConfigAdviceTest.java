@@ -61,8 +61,8 @@ class ConfigAdviceTest {
     void shouldWarnOnceAboutAllKeysWithoutEffect() {
         assertEquals(
                 List.of("Configurations of features this release does not have are ignored: early.start.listeners,"
-                        + " metric.reporters"),
-                config("early.start.listeners=A;metric.reporters=a.B;replica.selector.class=")
+                        + " metadata.log.dir"),
+                config("early.start.listeners=A;metadata.log.dir=a;replica.selector.class=")
                         .warnings());
     }
 
@@ -89,14 +89,39 @@ class ConfigAdviceTest {
                 "client.quota.callback.class",
                 "principal.builder.class",
                 "listener.name.internal.principal.builder.class",
-                "ssl.engine.factory.class",
-                "security.providers",
+                "authorizer.class.name",
+                "metric.reporters",
+                "kafka.metrics.reporters",
                 "listener.name.internal.plain.sasl.server.callback.handler.class"
             })
-    void shouldRefuseToStartWithoutAGuard(String key) {
+    void shouldSayHowToInstallWhatAPluginNeeds(String key) {
         List<String> refusals = config(key + "=org.acme.Guard").refusals();
         assertEquals(1, refusals.size());
-        assertTrue(refusals.get(0).startsWith(key + "=org.acme.Guard names a class that should "), refusals.get(0));
+        assertTrue(refusals.get(0).startsWith(key + " names the plugin org.acme.Guard"), refusals.get(0));
+        assertTrue(refusals.get(0).contains("bin/install-component.sh plugins"), refusals.get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl.engine.factory.class",
+                "listener.name.internal.ssl.engine.factory.class",
+                "security.providers",
+                "replica.selector.class"
+            })
+    void shouldRefuseAKindOfPluginThatIsNotSupported(String key) {
+        List<String> refusals = config(key + "=org.acme.Guard").refusals();
+        assertEquals(1, refusals.size());
+        assertTrue(refusals.get(0).startsWith(key + "=org.acme.Guard names a kind of plugin that"), refusals.get(0));
+    }
+
+    /** Apache Kafka does not load them either. */
+    @Test
+    void shouldAcceptTheClassesOfTieredStorageWhileItIsOff() {
+        assertEquals(
+                List.of(),
+                config("remote.log.storage.manager.class.name=a.B;remote.log.metadata.manager.class.name=a.C")
+                        .refusals());
     }
 
     @ParameterizedTest
@@ -109,7 +134,7 @@ class ConfigAdviceTest {
     }
 
     @Test
-    void shouldRefuseOtherAuthorizersAndInvalidSettingsOfThisOne() {
+    void shouldRefuseKRaftsAuthorizerAndInvalidSettingsOfThisOne() {
         assertEquals(
                 List.of(
                         "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer keeps its ACLs in"
@@ -117,10 +142,6 @@ class ConfigAdviceTest {
                                 + " kafka.security.authorizer.AclAuthorizer."),
                 config("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .refusals());
-        assertTrue(config("authorizer.class.name=org.acme.Ranger")
-                .refusals()
-                .get(0)
-                .startsWith("authorizer.class.name=org.acme.Ranger names a class that this release cannot load."));
         assertEquals(
                 List.of("Invalid value admin for configuration super.users: expected a string in format"
                         + " principalType:principalName but got admin. Write User:NAME, and separate several users with"
@@ -147,5 +168,13 @@ class ConfigAdviceTest {
 
         assertEquals(1, refusals.size());
         assertTrue(refusals.get(0).startsWith(settings.split(";")[0] + " asks for "), refusals.get(0));
+    }
+
+    @Test
+    void shouldNotLetAStoredReporterStopTheBroker() {
+        KafkaConfig config = Configs.config("metric.reporters=com.example.Gone");
+
+        assertTrue(config.refusals().get(0).contains("com.example.Gone, which was not found"), "in the file");
+        config.throwIfRefused();
     }
 }

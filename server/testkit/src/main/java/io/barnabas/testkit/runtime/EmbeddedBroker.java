@@ -4,6 +4,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.server.KafkaServer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
+import io.barnabas.server.config.PluginSetting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +59,11 @@ final class EmbeddedBroker {
     private KafkaConfig config() {
         try {
             KafkaConfig config = KafkaConfig.of(settings);
-            config.refusals().forEach(refusal -> {
-                throw new IllegalArgumentException(refusal);
+            PluginSetting.of(config).forEach(plugin -> {
+                throw new IllegalArgumentException(plugin.name() + " names the plugin " + plugin.className()
+                        + ", but the test kit runs no plugins. kafka-dev.sh does.");
             });
+            config.throwIfRefused();
             config.warnings().forEach(LOG::warn);
             return config;
         } catch (ConfigException e) {

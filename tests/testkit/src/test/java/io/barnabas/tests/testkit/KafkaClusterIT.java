@@ -81,6 +81,9 @@ class KafkaClusterIT {
         Map<String, String> settings = Map.of("num.partitions", "many");
         var wrongSetting = assertThrows(IllegalArgumentException.class, () -> KafkaCluster.start(1, settings));
         assertTrue(wrongSetting.getMessage().contains("num.partitions"), wrongSetting.getMessage());
+        Map<String, String> plugin = Map.of("create.topic.policy.class.name", "a.B");
+        var refused = assertThrows(IllegalArgumentException.class, () -> KafkaCluster.start(1, plugin));
+        assertTrue(refused.getMessage().contains("the test kit runs no plugins"), refused.getMessage());
 
         try (KafkaCluster kafka = KafkaCluster.start()) {
             var wrongName = assertThrows(IllegalArgumentException.class, () -> kafka.createTopic("a/b", 1));

@@ -68,6 +68,14 @@ public final class BarnabasConfigs {
                             + " wait for records and members that wait for their group do not count. 0: none is"
                             + " logged.")
             .atLeast(0);
+    public static final ConfigKey<Integer> PLUGIN_TIMEOUT_MS = int32(
+                    "barnabas.plugin.timeout.ms",
+                    30_000,
+                    LOW,
+                    "The longest time for one call of a plugin, and for the wait for one of its threads, milliseconds."
+                            + " Plugins have ten times as long to start.")
+            .atLeast(1);
+
     public static final ConfigKey<String> HTTP_LISTENER = string(
             "barnabas.http.listener",
             "",
@@ -107,6 +115,7 @@ public final class BarnabasConfigs {
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,
             SLOW_REQUEST_MS,
+            PLUGIN_TIMEOUT_MS,
             HTTP_LISTENER,
             HTTP_HOST_NAMES,
             HTTP_PATH_PREFIX,

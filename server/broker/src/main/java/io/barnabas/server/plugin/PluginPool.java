@@ -1,0 +1,148 @@
+package io.barnabas.server.plugin;
+
+import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.Failures;
+import io.barnabas.common.Time;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Threads on which plugins may block. The time limit applies to each call of a plugin, and to the wait for a thread. A thread
+ * that ignores its interrupt is not replaced, so that a plugin cannot use up the threads of the process. Thread-safe.
+ */
+public final class PluginPool {
+    private static final int MAX_WAITING = 10_000;
+    private static final long IDLE_S = 60;
+
+    private final String name;
+    private final long limitMs;
+    private final Time time;
+    private final ThreadPoolExecutor threads;
+    private final Set<PluginTask> running = ConcurrentHashMap.newKeySet();
+
+    PluginPool(String name, int maxThreads, long limitMs, Metrics metrics, Time time) {
+        this.name = "plugin-" + name;
+        this.limitMs = limitMs;
+        this.time = time;
+        this.threads = DaemonThreads.pool(this.name, maxThreads, MAX_WAITING, IDLE_S);
+        metrics.gauge(metric("QueueSize", name), () -> threads.getQueue().size());
+        metrics.gauge(metric("BusyThreads", name), running::size);
+    }
+
+    private static MetricName metric(String name, String pool) {
+        return MetricName.of("kafka.server", "PluginMetrics", name).with("pool", pool);
+    }
+
+    /** Never blocks or throws. If the queue is full, the task fails and ends on this thread. */
+    public void execute(PluginTask task) {
+        try {
+            threads.execute(new Waiting(task, time.nanoseconds()));
+        } catch (RejectedExecutionException e) {
+            refuse(task, threads.isShutdown() ? "are stopped" : "have " + MAX_WAITING + " waiting tasks");
+        }
+    }
+
+    /**
+     * Runs work that calls {@link Plugin#call}.
+     *
+     * @return its result, or the exception that it has thrown. Fails with a {@link PluginException} as soon as a plugin does.
+     *     Completes on any thread, so dependent stages must not block
+     */
+    public <T> CompletableFuture<T> submit(Supplier<T> work) {
+        return submit(work, true);
+    }
+
+    <T> CompletableFuture<T> submit(Supplier<T> work, boolean isLogged) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        execute(new PluginTask() {
+            @Override
+            protected void run() {
+                try {
+                    result.complete(work.get());
+                } catch (RuntimeException e) {
+                    result.completeExceptionally(e);
+                }
+            }
+
+            @Override
+            protected void onFailure(PluginException cause) {
+                result.completeExceptionally(cause);
+            }
+
+            @Override
+            boolean isLogged() {
+                return isLogged;
+            }
+        });
+        return result;
+    }
+
+    /** Fails the tasks that have exceeded the time limit. */
+    void expire() {
+        long nowNs = time.nanoseconds();
+        running.forEach(task -> task.expire(nowNs, limitMs));
+        while (threads.getQueue().peek() instanceof Waiting oldest
+                && nowNs - oldest.sinceNs >= TimeUnit.MILLISECONDS.toNanos(limitMs)
+                && threads.remove(oldest)) {
+            refuse(oldest.task, "were busy for " + limitMs + " ms");
+        }
+        for (Runnable each : threads.getQueue()) {
+            Waiting waiting = (Waiting) each;
+            if (nowNs - waiting.sinceNs < PluginTask.PATIENCE_NS) {
+                break;
+            }
+            if (waiting.task.holdsUpOthers() && threads.remove(waiting)) {
+                refuse(waiting.task, "are busy, and other requests wait for memory");
+            }
+        }
+    }
+
+    private void refuse(PluginTask task, String why) {
+        String busy = running.stream()
+                .map(PluginTask::inside)
+                .filter(Objects::nonNull)
+                .map(PluginTask.Callee::className)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        task.fail(new PluginException(
+                "The threads " + name + " " + why + (busy.isEmpty() ? "" : ". They are in the plugin " + busy), null));
+        task.onEnd();
+    }
+
+    /** Fails the waiting tasks. Running ones continue, because they may be writing to a log. */
+    void close() {
+        threads.shutdown();
+        while (threads.getQueue().poll() instanceof Waiting waiting) {
+            refuse(waiting.task, "are stopped");
+        }
+    }
+
+    private final class Waiting implements Runnable {
+        private final PluginTask task;
+        private final long sinceNs;
+
+        Waiting(PluginTask task, long sinceNs) {
+            this.task = task;
+            this.sinceNs = sinceNs;
+        }
+
+        @Override
+        public void run() {
+            running.add(task);
+            try {
+                Failures.guarded(task::execute).run();
+            } finally {
+                running.remove(task);
+            }
+        }
+    }
+}
