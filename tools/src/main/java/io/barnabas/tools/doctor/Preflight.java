@@ -20,6 +20,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
+import io.barnabas.server.security.plugin.LoginAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class Preflight {
         check(
                 "settings",
                 true,
-                "are valid, and need no plugin that is missing",
+                "are valid, and need nothing that is missing",
                 found -> settings(file, overrides, found));
         check(
                 "zookeeper",
@@ -82,6 +83,7 @@ final class Preflight {
         check("identity", config != null, "meta.properties fits the settings", this::identity);
         boolean known = cluster != null && brokerId != null;
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);
+        check("plugins", config != null, "none is configured", found -> new PluginCheck(config, found).run());
         check(
                 "listeners",
                 config != null && config.refusals().isEmpty(),
@@ -185,7 +187,10 @@ final class Preflight {
                 DirectConnection.open(new InetSocketAddress(address.host(), address.port()), timeoutMs, "preflight")) {
             connection.protect(link, address.host());
             int newestFetch = connection.negotiate().max();
-            if (link.login() != null) {
+            if (link.login() == LoginAdapter.NOT_LOADED) {
+                findings.add(
+                        Finding.warn(name + " was not asked to accept the login, because that would run a plugin"));
+            } else if (link.login() != null) {
                 connection.logIn(link.login(), address.host());
             }
             versions(name, newestFetch, config.interBrokerProtocolVersion(), findings);

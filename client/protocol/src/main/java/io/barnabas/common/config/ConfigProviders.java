@@ -7,86 +7,189 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Replaces variables such as {@code ${file:/etc/secrets.properties:password}} in settings (KIP-297, KIP-421). It
- * supports Apache Kafka's providers for files, directories and the environment, under their class names.
+ * Replaces variables such as {@code ${file:/etc/secrets.properties:password}} in settings (KIP-297, KIP-421). Apache Kafka's
+ * providers for files, directories and the environment are built in, under their class names. Other classes are plugins.
  */
 public final class ConfigProviders {
     private static final String PREFIX = "config.providers";
     private static final String PACKAGE = "org.apache.kafka.common.config.provider.";
+    private static final String ENVIRONMENT = PACKAGE + "EnvVarConfigProvider";
+    private static final String FILE = PACKAGE + "FileConfigProvider";
+    private static final String DIRECTORY = PACKAGE + "DirectoryConfigProvider";
+    private static final Set<String> BUILT_IN = Set.of(ENVIRONMENT, FILE, DIRECTORY);
+    /** The system property with which Apache Kafka restricts the classes of providers. */
+    private static final String ALLOWED_CLASSES = "org.apache.kafka.automatic.config.providers";
     /** {@code ${provider:path:key}} or {@code ${provider:key}}. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}:]*):(?:([^}]*?):)?([^}]*?)}");
 
     /** A source of configuration values outside the file. */
     @FunctionalInterface
-    private interface Provider {
-        /** The value, or null if there is none or it must not be read. */
-        String get(String path, String key);
+    public interface Provider {
+        /**
+         * Returns the values of those keys that exist and may be read.
+         *
+         * @throws ConfigException if the source fails
+         */
+        Map<String, String> get(String path, Set<String> keys);
+
+        /** Does not throw. */
+        default void close() {}
+    }
+
+    /** Creates and configures third-party providers. */
+    public interface Loader {
+        /** @throws ConfigException if the class cannot be used, or if it fails */
+        Provider load(String setting, String className, Map<String, String> parameters);
     }
 
     private ConfigProviders() {}
 
     /**
-     * Returns the settings with the variables of all configured {@code config.providers} replaced. Other variables
-     * stay.
+     * Returns the settings with the variables of all configured {@code config.providers} replaced. Other variables stay. It
+     * blocks, and it reads files and runs classes: never call it on an event loop.
      *
-     * @throws ConfigException if a provider's class is unknown, or its file cannot be read
+     * @throws ConfigException if a provider cannot be loaded, or if it fails
      */
     public static Map<String, String> resolve(Map<String, String> settings) {
         return resolve(settings, System::getenv);
     }
 
     static Map<String, String> resolve(Map<String, String> settings, UnaryOperator<String> environment) {
-        Map<String, Provider> providers = new HashMap<>();
-        for (String name : settings.getOrDefault(PREFIX, "").split(",")) {
-            String className = settings.get(PREFIX + "." + name.trim() + ".class");
-            if (className != null) {
-                providers.put(name.trim(), provider(settings, name.trim(), className.trim(), environment));
-            }
-        }
-        if (providers.isEmpty()) {
+        Map<String, String> classes = classes(settings);
+        if (classes.isEmpty()) {
             return settings;
         }
         Map<String, String> resolved = new HashMap<>(settings);
-        resolved.replaceAll(
-                (key, value) -> value == null || key.startsWith(PREFIX) ? value : replace(value, providers));
+        resolved.entrySet()
+                .removeIf(each -> each.getValue() == null || each.getKey().startsWith(PREFIX));
+        List<MatchResult> variables = resolved.values().stream()
+                .flatMap(value -> VARIABLE.matcher(value).results())
+                .toList();
+        Map<String, String> values = new HashMap<>();
+        classes.forEach((name, className) -> {
+            Provider provider = provider(settings, name, className, environment);
+            try {
+                read(provider, name, variables, values);
+            } finally {
+                provider.close();
+            }
+        });
+        resolved.replaceAll((key, value) -> VARIABLE.matcher(value)
+                .replaceAll(
+                        variable -> Matcher.quoteReplacement(values.getOrDefault(variable.group(), variable.group()))));
+        settings.forEach(resolved::putIfAbsent);
         return resolved;
     }
 
-    private static String replace(String value, Map<String, Provider> providers) {
-        return VARIABLE.matcher(value).replaceAll(variable -> {
-            Provider provider = providers.get(variable.group(1));
-            String path = variable.group(2) == null ? "" : variable.group(2);
-            String found = provider == null ? null : provider.get(path, variable.group(3));
-            return Matcher.quoteReplacement(found == null ? variable.group() : found);
+    /** Asks once for all keys of a path, because a vault may create a new user and password for each request. */
+    private static void read(Provider provider, String name, List<MatchResult> variables, Map<String, String> values) {
+        variables.stream()
+                .filter(variable -> variable.group(1).equals(name))
+                .collect(Collectors.groupingBy(variable -> Objects.requireNonNullElse(variable.group(2), "")))
+                .forEach((path, ofPath) -> {
+                    Map<String, String> found = provider.get(
+                            path, ofPath.stream().map(each -> each.group(3)).collect(Collectors.toSet()));
+                    ofPath.forEach(each -> values.computeIfAbsent(each.group(), text -> found.get(each.group(3))));
+                });
+    }
+
+    /** The third-party classes among the providers, by the names of their settings. */
+    public static Map<String, String> plugins(Map<String, String> settings) {
+        Map<String, String> plugins = new LinkedHashMap<>();
+        classes(settings).forEach((name, className) -> plugins.put(classSetting(name), className));
+        plugins.values().removeAll(BUILT_IN);
+        return plugins;
+    }
+
+    /**
+     * Replaces the variables in dynamic settings of a broker. They can use the built-in providers, as in Apache Kafka. But they
+     * cannot use a plugin, which would block the thread that applies or checks the change.
+     *
+     * @param own the settings of the broker's file
+     * @throws ConfigException if a setting names a plugin or has one of its variables
+     */
+    public static Map<String, String> resolveDynamic(Map<String, String> dynamic, Map<String, String> own) {
+        Map<String, String> settings = new HashMap<>(own);
+        settings.keySet().removeIf(key -> !key.startsWith(PREFIX));
+        settings.putAll(dynamic);
+        classes(settings).forEach((name, className) -> {
+            if (BUILT_IN.contains(className)) {
+                return;
+            }
+            dynamic.forEach((key, value) -> {
+                if (key.equals(classSetting(name)) || value.contains("${" + name + ":")) {
+                    throw new ConfigException(key + " uses the configuration provider " + className
+                            + ". Only server.properties can use a provider that is a plugin.");
+                }
+            });
+            settings.remove(classSetting(name));
         });
+        Map<String, String> resolved = new HashMap<>(resolve(settings));
+        resolved.keySet().retainAll(dynamic.keySet());
+        return resolved;
+    }
+
+    /** The class names by the names of the providers. */
+    private static Map<String, String> classes(Map<String, String> settings) {
+        Map<String, String> classes = new LinkedHashMap<>();
+        for (String name : settings.getOrDefault(PREFIX, "").split(",")) {
+            String className = settings.get(classSetting(name.trim()));
+            if (className != null) {
+                classes.put(name.trim(), className.trim());
+            }
+        }
+        return classes;
+    }
+
+    private static String classSetting(String name) {
+        return PREFIX + "." + name + ".class";
     }
 
     private static Provider provider(
             Map<String, String> settings, String name, String className, UnaryOperator<String> environment) {
-        String parameters = PREFIX + "." + name + ".param.";
-        List<Path> allowed = allowedPaths(settings.get(parameters + "allowed.paths"));
-        return switch (className) {
-            case PACKAGE + "EnvVarConfigProvider" -> {
-                Pattern names = Pattern.compile(settings.getOrDefault(parameters + "allowlist.pattern", ".*"));
-                yield (path, key) -> names.matcher(key).matches() ? environment.apply(key) : null;
+        String setting = classSetting(name);
+        String allowedClasses = System.getProperty(ALLOWED_CLASSES, className);
+        if (!List.of(allowedClasses.trim().split("\\s*,\\s*")).contains(className)) {
+            throw ConfigException.invalidValue(setting, className, "-D" + ALLOWED_CLASSES + " does not list it");
+        }
+        String prefix = PREFIX + "." + name + ".param.";
+        Map<String, String> parameters = new HashMap<>();
+        settings.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                parameters.put(key.substring(prefix.length()), value);
             }
-            case PACKAGE + "FileConfigProvider" -> (path, key) -> isAllowed(path, allowed) ? property(path, key) : null;
-            case PACKAGE + "DirectoryConfigProvider" ->
-                (path, key) -> isAllowed(path, allowed) ? content(Path.of(path), key) : null;
-            default ->
-                throw ConfigException.invalidValue(
-                        PREFIX + "." + name + ".class",
-                        className,
-                        "this release knows EnvVarConfigProvider, FileConfigProvider and DirectoryConfigProvider of "
-                                + PACKAGE.substring(0, PACKAGE.length() - 1));
+        });
+        List<Path> allowed = allowedPaths(parameters.get("allowed.paths"));
+        return switch (className) {
+            case ENVIRONMENT -> {
+                Pattern names = Pattern.compile(parameters.getOrDefault("allowlist.pattern", ".*"));
+                yield byKey((path, key) -> names.matcher(key).matches() ? environment.apply(key) : null);
+            }
+            case FILE -> byKey((path, key) -> isAllowed(path, allowed) ? property(path, key) : null);
+            case DIRECTORY -> byKey((path, key) -> isAllowed(path, allowed) ? content(Path.of(path), key) : null);
+            default -> PluginAdapters.find(Loader.class, setting, className).load(setting, className, parameters);
+        };
+    }
+
+    private static Provider byKey(BinaryOperator<String> valueOfPathAndKey) {
+        return (path, keys) -> {
+            Map<String, String> found = new HashMap<>();
+            keys.forEach(key -> found.put(key, valueOfPathAndKey.apply(path, key)));
+            return found;
         };
     }
 

@@ -61,6 +61,20 @@ class ConfigProvidersTest {
     }
 
     @Test
+    void shouldUseOnlyTheClassesThatTheSystemPropertyAllows() {
+        String property = "org.apache.kafka.automatic.config.providers";
+        settings.put("config.providers", "strimzienv");
+        try {
+            System.setProperty(property, "a.B, " + PACKAGE + "EnvVarConfigProvider");
+            assertEquals("r-RACK", resolve("${strimzienv:RACK}"));
+            System.setProperty(property, "none");
+            assertThrows(ConfigException.class, () -> resolve("${strimzienv:RACK}"));
+        } finally {
+            System.clearProperty(property);
+        }
+    }
+
+    @Test
     void shouldRefuseWhatItCannotDo() {
         assertThrows(ConfigException.class, () -> resolve("${file:" + dir.resolve("missing") + ":x}"));
         settings.put("config.providers.file.class", "org.acme.VaultProvider");

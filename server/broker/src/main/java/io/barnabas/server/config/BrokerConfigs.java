@@ -2,6 +2,7 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.DynamicMode;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.server.config.DescribedConfig.Synonym;
@@ -119,9 +120,9 @@ public final class BrokerConfigs {
             return fileConfig;
         }
         Map<String, String> settings = new HashMap<>(fileConfig.originals());
-        override(settings, defaultOverrides);
-        override(settings, brokerOverrides);
-        return KafkaConfig.of(settings);
+        override(settings, ConfigProviders.resolveDynamic(defaultOverrides, settings));
+        override(settings, ConfigProviders.resolveDynamic(brokerOverrides, settings));
+        return KafkaConfig.ofResolved(settings);
     }
 
     /** An override of a duration replaces its synonyms in other units. Otherwise a synonym in the file could still apply. */

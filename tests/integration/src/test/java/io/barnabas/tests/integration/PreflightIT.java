@@ -100,7 +100,7 @@ class PreflightIT {
                 doctor,
                 "missing.jar names a file that cannot be read",
                 "The JVM refuses its options",
-                "com.example.Policy names a class",
+                "names the plugin com.example.Policy",
                 "Stored broker.id 2 doesn't match broker.id 1",
                 "missing is not a directory");
         assertFalse(Files.exists(missing));
