@@ -51,7 +51,7 @@ final class ControllerMetrics {
                 metrics.histogram(name("ControllerEventManager", "EventQueueTimeMs"), MILLISECONDS_PER_MICROSECOND);
         metrics.gauge(name("ControllerEventManager", "EventQueueSize"), waiting::get);
         metrics.gauge(name("KafkaController", "ActiveControllerCount"), () -> isActive.getAsBoolean() ? 1 : 0);
-        metrics.gauge(name("KafkaController", "ControllerState"), () -> activity.id());
+        metrics.gauge(name("KafkaController", "ControllerState"), () -> (byte) activity.id());
         metrics.gauge(name("KafkaController", "ZkMigrationState"), () -> ZOOKEEPER_MODE);
         // Only KRaft has fenced brokers. Apache's brokers show 0 with ZooKeeper, too.
         metrics.gauge(name("KafkaController", "FencedBrokerCount"), () -> 0);

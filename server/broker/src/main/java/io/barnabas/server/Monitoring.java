@@ -7,7 +7,10 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.metrics.JmxReporter;
+import io.barnabas.server.metrics.MetricsFeeds;
+import io.barnabas.server.metrics.Reporters;
 import io.barnabas.server.network.SocketServer;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.QuotaMetrics;
 import io.barnabas.server.request.RequestLogger;
 import io.barnabas.server.request.RequestMetrics;
@@ -36,6 +39,14 @@ final class Monitoring {
     /** Null if nothing is served by HTTP. */
     private HttpListener http;
 
+    private MetricsFeeds feeds;
+    private Reporters reporters;
+
+    // Only the scheduler uses these two.
+    private boolean hasReader;
+    /** Null until the broker serves requests, and after it has run. */
+    private Runnable register;
+
     /** @param mayUseJmx false if there are other brokers in this process */
     Monitoring(boolean mayUseJmx) {
         this.mayUseJmx = mayUseJmx;
@@ -62,24 +73,40 @@ final class Monitoring {
         return slowRequests == null ? List.of() : slowRequests.latest();
     }
 
-    /** Starts the readers. The broker serves requests already, because they must not delay its start. */
+    /**
+     * Starts the third-party readers. That comes early, because one that fails ends the start, and agents watch the start.
+     *
+     * @throws io.barnabas.common.config.ConfigException if a reporter fails
+     */
+    void startReporters(PluginHost plugins, KafkaConfig fileConfig, ScheduledExecutorService scheduler) {
+        feeds = new MetricsFeeds(
+                metrics, (task, delayNs) -> scheduler.schedule(task, delayNs, TimeUnit.NANOSECONDS), System::nanoTime);
+        reporters = new Reporters(plugins, feeds, () -> scheduler.execute(this::onReader));
+        reporters.start(fileConfig);
+        serveAgents();
+    }
+
+    private void serveAgents() {
+        // Like the MBean server, Yammer's registry belongs to the whole process.
+        if (mayUseJmx) {
+            reporters.serveAgents();
+        }
+    }
+
+    /** Starts the built-in readers. The broker serves requests already, because they must not delay its start. */
     void start(BrokerView broker, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
+        server.setState(ServerMetrics.State.RUNNING);
         boolean wantsHttp = !broker.config().get(BarnabasConfigs.HTTP_LISTENER).isEmpty();
         boolean wantsJmx = mayUseJmx && JmxReporter.isWanted();
-        Runnable register = () -> register(broker, clusterId, sockets, scheduler);
         scheduler.execute(() -> {
-            if (wantsJmx || wantsHttp) {
-                register.run();
+            register = () -> register(broker, clusterId, sockets, scheduler);
+            if (hasReader || wantsHttp) {
+                onReader();
             }
             if (wantsJmx) {
-                startJmx(broker.broker(), scheduler);
+                startJmx();
             } else if (mayUseJmx) {
-                awaitJmx(scheduler, () -> {
-                    if (!wantsHttp) {
-                        register.run();
-                    }
-                    startJmx(broker.broker(), scheduler);
-                });
+                awaitJmx(scheduler);
             }
             if (wantsHttp) {
                 http = HttpListeners.start(broker);
@@ -87,24 +114,27 @@ final class Monitoring {
         });
     }
 
-    /** Polls, because the JVM does not announce that a monitor has attached. */
-    private static void awaitJmx(ScheduledExecutorService scheduler, Runnable start) {
-        if (JmxReporter.isServerRunning()) {
-            start.run();
-        } else if (!scheduler.isShutdown()) {
-            scheduler.schedule(() -> awaitJmx(scheduler, start), JMX_CHECK_MS, TimeUnit.MILLISECONDS);
+    private void onReader() {
+        hasReader = true;
+        Runnable once = register;
+        register = null;
+        if (once != null) {
+            once.run();
         }
     }
 
-    private void startJmx(Broker broker, ScheduledExecutorService scheduler) {
-        jmx = new JmxReporter(
-                metrics,
-                broker.replicaManager()::forEachPartition,
-                (task, delayNs) -> scheduler.schedule(task, delayNs, TimeUnit.NANOSECONDS),
-                System::nanoTime);
-        // The values of partitions are not in the registry. The controller sends metadata after it has assigned them.
-        broker.metadataCache().addListener((image, delta) -> jmx.requestRefresh());
-        jmx.start();
+    /** Polls, because the JVM does not announce that a monitor has attached. */
+    private void awaitJmx(ScheduledExecutorService scheduler) {
+        if (JmxReporter.isServerRunning()) {
+            startJmx();
+        } else if (!scheduler.isShutdown()) {
+            scheduler.schedule(() -> awaitJmx(scheduler), JMX_CHECK_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void startJmx() {
+        onReader();
+        jmx = new JmxReporter(feeds);
     }
 
     /** Registers the values that are only calculated for a reader, and updates all values from then on. */
@@ -116,14 +146,16 @@ final class Monitoring {
         FileDescriptors.PROCESS.register(metrics);
         QuotaMetrics quotas = new QuotaMetrics(metrics, broker.handlers().quotas());
         metrics.catchUp(TimeUnit.MILLISECONDS.toSeconds(Time.SYSTEM.milliseconds() - startTimeMs) / Meter.TICK_S);
+        // The values of partitions are not in the registry. The controller sends metadata after it has assigned them.
+        broker.metadataCache().addListener((image, delta) -> feeds.requestRefresh());
+        feeds.setPartitions(broker.replicaManager()::forEachPartition);
         Runnable tick = () -> {
             sockets.metrics().update();
             quotas.update();
             metrics.tick();
-            if (jmx != null) {
-                // Nothing announces the gauges of sources.
-                jmx.requestRefresh();
-            }
+            // Nothing announces the gauges of sources, or that an agent has begun to read.
+            feeds.requestRefresh();
+            serveAgents();
         };
         scheduler.scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
     }

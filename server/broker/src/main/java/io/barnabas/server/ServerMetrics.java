@@ -20,16 +20,17 @@ import java.util.function.ToLongFunction;
 
 /** The values of the broker as a whole, under Apache Kafka's names. */
 final class ServerMetrics {
-    /** What the broker does. The numbers are Apache's. There are no values before the broker runs. */
+    /** What the broker does. The numbers are Apache's. */
     enum State {
+        STARTING(1),
         RUNNING(3),
         PENDING_CONTROLLED_SHUTDOWN(6),
         SHUTTING_DOWN(7);
 
-        private final int number;
+        private final byte number;
 
         State(int number) {
-            this.number = number;
+            this.number = (byte) number;
         }
     }
 
@@ -38,10 +39,12 @@ final class ServerMetrics {
     private static final Path DISK_BYTES = Path.of("/proc/self/io");
 
     private final Metrics metrics;
-    private volatile State state = State.RUNNING;
+    private volatile State state = State.STARTING;
 
     ServerMetrics(Metrics metrics) {
         this.metrics = metrics;
+        // Agents poll it during the start.
+        gauge("BrokerState", () -> state.number);
     }
 
     void setState(State newState) {
@@ -54,15 +57,13 @@ final class ServerMetrics {
      * @param partitions visits each partition of this broker
      */
     void register(int brokerId, String clusterId, long startTimeMs, Consumer<Consumer<Partition>> partitions) {
-        gauge("BrokerState", () -> state.number);
         gauge("ClusterId", () -> clusterId);
         if (Files.isReadable(DISK_BYTES)) {
             gauge("linux-disk-read-bytes", () -> diskBytes("read_bytes: "));
             gauge("linux-disk-write-bytes", () -> diskBytes("write_bytes: "));
         }
-        gauge(
-                "yammer-metrics-count",
-                () -> count(metric -> metric instanceof Readings ? 0 : 1) + countOfPartitions(partitions));
+        gauge("yammer-metrics-count", () ->
+                (int) (count(metric -> metric instanceof Readings ? 0 : 1) + countOfPartitions(partitions)));
         metrics.readings(
                 MetricName.of(DOMAIN, "kafka-metrics-count", ""),
                 new Readings(Map.of("count", () -> (double) count(metric -> metric instanceof Readings readings

@@ -37,6 +37,20 @@ public final class Distribution {
         return 0;
     }
 
+    /** All values in ascending order, or {@code maxSize} of them at even distances if there are more. */
+    public double[] sample(int maxSize) {
+        double[] sample = new double[(int) Math.min(total, maxSize)];
+        int index = -1;
+        long seen = 0;
+        for (int i = 0; i < sample.length; i++) {
+            while (seen <= (i + 0.5) * total / sample.length) {
+                seen += counts[++index];
+            }
+            sample[i] = values[index];
+        }
+        return sample;
+    }
+
     /** The average. */
     public double mean() {
         double sum = 0;

@@ -25,6 +25,7 @@ public final class Histogram implements Metric {
     /** Number of values in sets that are dropped. */
     private volatile long dropped;
 
+    private double droppedTotal;
     private int ticks;
 
     /** @param scale factor from recorded values to shown ones: 0.001 to record microseconds and show milliseconds */
@@ -79,6 +80,19 @@ public final class Histogram implements Metric {
         return sum;
     }
 
+    /** The sum of all values since the start. */
+    public synchronized double total() {
+        return (droppedTotal + total(previous) + total(current)) * scale;
+    }
+
+    private static double total(AtomicIntegerArray buckets) {
+        double total = 0;
+        for (int i = 0; buckets != null && i < BUCKETS; i++) {
+            total += buckets.get(i) * valueOf(i);
+        }
+        return total;
+    }
+
     /** The distribution at this moment. */
     public synchronized Distribution distribution() {
         double[] values = new double[BUCKETS];
@@ -93,6 +107,7 @@ public final class Histogram implements Metric {
     synchronized void tick() {
         if (current != null && ++ticks % TICKS_PER_SET == 0) {
             dropped += sum(previous);
+            droppedTotal += total(previous);
             // A thread may still add a value to the set that was current. It is counted there.
             previous = current;
             current = new AtomicIntegerArray(BUCKETS);

@@ -1,5 +1,6 @@
 package io.barnabas.common.metrics;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
@@ -48,6 +49,27 @@ class HistogramTest {
         // Then
         assertEquals(1, histogram.distribution().quantile(1), 0.1);
         assertEquals(2, histogram.count());
+    }
+
+    @Test
+    void shouldKeepForgottenValuesInTheTotal() {
+        Histogram histogram = new Histogram(0.5);
+        for (int i = 0; i < 100; i++) {
+            histogram.update(6);
+            histogram.tick();
+        }
+        assertEquals(300, histogram.total());
+    }
+
+    @Test
+    void shouldSampleValuesByTheirFrequency() {
+        Histogram histogram = new Histogram(1);
+        assertArrayEquals(new double[0], histogram.distribution().sample(3));
+        Arrays.stream(new long[] {9, 2, 2, 9, 2, 2}).forEach(histogram::update);
+
+        assertArrayEquals(
+                new double[] {2, 2, 2, 2, 9, 9}, histogram.distribution().sample(10));
+        assertArrayEquals(new double[] {2, 2, 9}, histogram.distribution().sample(3));
     }
 
     @Test

@@ -163,7 +163,9 @@ public final class DynamicBrokerConfig {
         Set<String> atStart = new TreeSet<>();
         Set<String> never = new TreeSet<>();
         for (String name : changed) {
-            boolean reaches = reconfigurables.stream().anyMatch(each -> follows(each, name));
+            // The plugin host follows the reporters as a listener.
+            boolean reaches = name.equals(PluginSetting.Kind.METRICS_REPORTER.key())
+                    || reconfigurables.stream().anyMatch(each -> follows(each, name));
             String base = ConfigSynonyms.baseName(name);
             if (!reaches && base.startsWith("sasl.")) {
                 forNewListeners.add(name);

@@ -68,7 +68,7 @@ public final class FetchSessionCache {
         metrics.gauge(name("NumIncrementalFetchSessions"), sessions::size);
         metrics.gauge(
                 name("NumIncrementalFetchPartitionsCached"),
-                () -> sessions.values().stream().mapToInt(FetchSession::size).sum());
+                () -> sessions.values().stream().mapToLong(FetchSession::size).sum());
         metrics.register(name("IncrementalFetchSessionEvictionsPerSec"), evictions);
     }
 

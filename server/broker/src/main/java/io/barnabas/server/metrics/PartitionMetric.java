@@ -12,31 +12,42 @@ import java.util.function.ToLongFunction;
  * them.
  *
  * @param name without the tags of the partition
+ * @param isInt whether Apache Kafka shows it as an {@link Integer} instead of a {@link Long}
  * @param value calculates it without blocking
  */
-public record PartitionMetric(MetricName name, ToLongFunction<Partition> value) {
+public record PartitionMetric(MetricName name, boolean isInt, ToLongFunction<Partition> value) {
     /** All of them, as Apache Kafka has them. Only the leader of a partition has values other than 0 for its replicas. */
     public static final List<PartitionMetric> ALL = List.of(
-            ofPartition("UnderReplicated", partition -> is(isUnderReplicated(partition))),
-            ofPartition("InSyncReplicasCount", PartitionMetric::inSyncReplicas),
-            ofPartition("ReplicasCount", PartitionMetric::replicas),
-            ofPartition("UnderMinIsr", partition -> is(partition.inSyncSet().isUnderMinIsr())),
-            ofPartition("AtMinIsr", partition -> is(isAtMinIsr(partition))),
-            ofPartition("LastStableOffsetLag", PartitionMetric::lastStableOffsetLag),
-            ofLog("NumLogSegments", PartitionLog::numberOfSegments),
-            ofLog("LogStartOffset", PartitionLog::logStartOffset),
-            ofLog("LogEndOffset", PartitionLog::logEndOffset),
-            ofLog("Size", PartitionLog::size));
+            ofPartition("UnderReplicated", true, partition -> is(isUnderReplicated(partition))),
+            ofPartition("InSyncReplicasCount", true, PartitionMetric::inSyncReplicas),
+            ofPartition("ReplicasCount", true, PartitionMetric::replicas),
+            ofPartition(
+                    "UnderMinIsr", true, partition -> is(partition.inSyncSet().isUnderMinIsr())),
+            ofPartition("AtMinIsr", true, partition -> is(isAtMinIsr(partition))),
+            ofPartition("LastStableOffsetLag", false, PartitionMetric::lastStableOffsetLag),
+            ofLog("NumLogSegments", true, PartitionLog::numberOfSegments),
+            ofLog("LogStartOffset", false, PartitionLog::logStartOffset),
+            ofLog("LogEndOffset", false, PartitionLog::logEndOffset),
+            ofLog("Size", false, PartitionLog::size));
 
-    private static PartitionMetric ofPartition(String name, ToLongFunction<Partition> value) {
-        return new PartitionMetric(MetricName.of("kafka.cluster", "Partition", name), value);
+    private static PartitionMetric ofPartition(String name, boolean isInt, ToLongFunction<Partition> value) {
+        return new PartitionMetric(MetricName.of("kafka.cluster", "Partition", name), isInt, value);
     }
 
-    private static PartitionMetric ofLog(String name, ToLongFunction<PartitionLog> value) {
-        return new PartitionMetric(MetricName.of("kafka.log", "Log", name), partition -> {
+    private static PartitionMetric ofLog(String name, boolean isInt, ToLongFunction<PartitionLog> value) {
+        return new PartitionMetric(MetricName.of("kafka.log", "Log", name), isInt, partition -> {
             PartitionLog log = partition.log();
             return log == null ? 0 : value.applyAsLong(log);
         });
+    }
+
+    /** The value in Apache Kafka's class, to which reporters cast it. */
+    Number boxed(Partition partition) {
+        long number = value.applyAsLong(partition);
+        if (isInt) {
+            return (int) number;
+        }
+        return number;
     }
 
     private static long is(boolean condition) {

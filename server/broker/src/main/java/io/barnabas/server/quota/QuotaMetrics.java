@@ -75,12 +75,20 @@ public final class QuotaMetrics {
             Function<Client, Map<String, Gauge>> attributes) {
         quota.clients().stream()
                 .filter(quota::isLimited)
+                // The name without tags is taken.
+                .filter(client ->
+                        client.tags() == null || !name(type, client).tags().isEmpty())
                 .limit(MAX_CLIENTS)
                 .forEach(client -> show(current, name(type, client), attributes.apply(client)));
     }
 
     private static MetricName name(String type, Client client) {
         MetricName name = MetricName.of(DOMAIN, type, "");
+        if (client.tags() != null) {
+            for (Map.Entry<String, String> tag : client.tags().entrySet()) {
+                name = tag.getValue().isEmpty() ? name : name.with(tag.getKey(), tag.getValue());
+            }
+        }
         if (!client.user().isEmpty()) {
             name = name.with("user", Sanitizer.sanitize(client.user()));
         }

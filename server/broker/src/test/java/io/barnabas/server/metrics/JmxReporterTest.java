@@ -30,11 +30,19 @@ class JmxReporterTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private long nowNs;
     private long lastDelayNs;
-    private final JmxReporter reporter = new JmxReporter(metrics, partitions -> {}, this::schedule, () -> nowNs);
+    private final MetricsFeeds feeds = new MetricsFeeds(metrics, this::schedule, () -> nowNs);
+    private final JmxReporter reporter = new JmxReporter(feeds);
 
     private void schedule(Runnable task, long delayNs) {
         tasks.add(task);
         lastDelayNs = delayNs;
+    }
+
+    private void refresh() {
+        feeds.requestRefresh();
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
     }
 
     private record Lag(int partition) implements NamedGauge {
@@ -67,15 +75,15 @@ class JmxReporterTest {
         // Given
         MetricName size = MetricName.of(DOMAIN, "Queue", "Size");
         metrics.gauge(size, () -> 1);
-        reporter.refresh();
+        refresh();
         assertEquals(Set.of("kafka.test:type=Queue,name=Size=1"), values());
 
         // When / Then
         metrics.gauge(size, () -> 2);
-        reporter.refresh();
+        refresh();
         assertEquals(Set.of("kafka.test:type=Queue,name=Size=2"), values());
         metrics.remove(size);
-        reporter.refresh();
+        refresh();
         assertEquals(Set.of(), values());
     }
 
@@ -84,7 +92,6 @@ class JmxReporterTest {
         // Given
         MetricName name = MetricName.of(DOMAIN, "Topics", "MessagesInPerSec").with("topic", "orders");
         ObjectName bean = JmxReporter.objectName(name);
-        reporter.start();
         tasks.remove().run();
 
         // When / Then
@@ -102,7 +109,6 @@ class JmxReporterTest {
     @Test
     void shouldQueueOneRefreshForManyChanges() throws JMException {
         // Given
-        reporter.start();
         tasks.remove().run();
 
         // When
@@ -125,7 +131,6 @@ class JmxReporterTest {
             nowNs += 1_000;
             metrics.gauge(MetricName.of(DOMAIN, "Client", "Number" + refreshes[0]), () -> 1);
         });
-        reporter.start();
 
         // When
         while (nowNs < 100_000) {
@@ -139,15 +144,14 @@ class JmxReporterTest {
 
     @Test
     void shouldNotFailTheCallerAfterTheExecutorHasStopped() {
-        JmxReporter stopped = new JmxReporter(
+        MetricsFeeds stopped = new MetricsFeeds(
                 metrics,
-                partitions -> {},
                 (task, delayNs) -> {
                     throw new RejectedExecutionException();
                 },
                 () -> nowNs);
 
-        assertDoesNotThrow(stopped::requestRefresh);
+        assertDoesNotThrow(() -> new JmxReporter(stopped));
     }
 
     @Test
@@ -155,14 +159,14 @@ class JmxReporterTest {
         // Given
         List<Integer> partitions = new ArrayList<>(List.of(1, 2));
         metrics.source(action -> partitions.forEach(partition -> action.accept(new Lag(partition))));
-        reporter.refresh();
+        refresh();
         assertEquals(
                 Set.of("kafka.test:type=Lags,name=Lag,partition=1=10", "kafka.test:type=Lags,name=Lag,partition=2=20"),
                 values());
 
         // When
         partitions.remove(0);
-        reporter.refresh();
+        refresh();
 
         // Then
         assertEquals(Set.of("kafka.test:type=Lags,name=Lag,partition=2=20"), values());

@@ -8,7 +8,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Publishes the results of the last cleanings, and which logs wait or cannot be cleaned. */
 final class CleanerMetrics {
@@ -36,8 +36,11 @@ final class CleanerMetrics {
         ofManager("max-dirty-percent", () -> (int) (PERCENT * manager.dirtiestRatio()));
         ofManager("time-since-last-run-ms", manager::msSinceLastRun);
         for (LogDir dir : dirs) {
-            ofDirectory("uncleanable-partitions-count", dir, log -> 1);
-            ofDirectory("uncleanable-bytes", dir, UnifiedLog::size);
+            ofDirectory("uncleanable-partitions-count", dir, () ->
+                    (int) uncleanable(dir).count());
+            ofDirectory("uncleanable-bytes", dir, () -> uncleanable(dir)
+                    .mapToLong(UnifiedLog::size)
+                    .sum());
         }
     }
 
@@ -49,14 +52,15 @@ final class CleanerMetrics {
         metrics.gauge(MetricName.of("kafka.log", "LogCleanerManager", name), gauge);
     }
 
-    private void ofDirectory(String name, LogDir dir, ToLongFunction<UnifiedLog> value) {
+    private void ofDirectory(String name, LogDir dir, Gauge gauge) {
         metrics.gauge(
                 MetricName.of("kafka.log", "LogCleanerManager", name)
                         .with("logDirectory", dir.path().toString()),
-                () -> manager.uncleanable().stream()
-                        .filter(log -> log.logDir() == dir)
-                        .mapToLong(value)
-                        .sum());
+                gauge);
+    }
+
+    private Stream<UnifiedLog> uncleanable(LogDir dir) {
+        return manager.uncleanable().stream().filter(log -> log.logDir() == dir);
     }
 
     private List<Cleaning.Result> lastResults() {

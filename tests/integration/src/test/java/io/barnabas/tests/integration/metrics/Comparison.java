@@ -49,7 +49,16 @@ final class Comparison {
             if (our != null && !(our.type().equals(value.type()) && isSimilar(name, value.value(), our.value()))) {
                 differences.add(prefix + name + " is " + our + ", Apache's is " + value);
             }
+            // Reporters cast the values.
+            if (our != null && !classOf(our).equals(classOf(value))) {
+                differences.add(
+                        prefix + "has the class " + classOf(our) + " in " + name + ", Apache's has " + classOf(value));
+            }
         });
+    }
+
+    private static String classOf(Value value) {
+        return value.value() == null ? "null" : value.value().getClass().getSimpleName();
     }
 
     private static boolean isSimilar(String attribute, Object apache, Object ours) {
