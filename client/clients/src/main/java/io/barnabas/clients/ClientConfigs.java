@@ -92,7 +92,8 @@ public final class ClientConfigs {
      * @throws io.barnabas.common.config.ConfigException if they cannot be used
      */
     public static ClientSecurity security(Map<String, String> settings) {
-        return SecurityConfigs.security(ConfigDef.of(SecurityConfigs.keys()).parse(ConfigProviders.resolve(settings)));
+        return SecurityConfigs.security(
+                ConfigDef.of(SecurityConfigs.keys()).parseKeepingUnknown(ConfigProviders.resolve(settings)));
     }
 
     public static Backoff retryBackoff(Map<String, Object> values) {

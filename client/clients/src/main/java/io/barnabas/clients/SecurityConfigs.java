@@ -15,12 +15,14 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.Password;
+import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.common.config.Validators;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.sasl.ClientLoginAdapter;
 import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsContext;
@@ -143,22 +145,25 @@ final class SecurityConfigs {
         if (protocol == SecurityProtocol.PLAINTEXT) {
             return ClientSecurity.PLAINTEXT;
         }
-        BUILT_IN.forEach((key, builtIn) -> {
-            String value = (String) values.get(key);
-            boolean applies = !key.startsWith("sasl.") || protocol.usesSasl();
-            if (value != null && applies && !builtIn.contains(value)) {
+        for (String key : pluginKeys(values)) {
+            if (!key.startsWith("sasl.")) {
                 throw ConfigException.invalidValue(
-                        key,
-                        value,
-                        "Class " + value
-                                + " could not be found. Third-party plugins are not supported."
-                                + " Remove the setting.");
+                        key, values.get(key), "This kind of plugin is not supported. Remove the setting.");
             }
-        });
+        }
         return new ClientSecurity(
                 protocol,
                 protocol.usesTls() ? TlsContext.forClient(TlsConfig.of(values)) : null,
                 protocol.usesSasl() ? login(values) : null);
+    }
+
+    /** The settings that name a third-party class. */
+    private static List<String> pluginKeys(Map<String, Object> values) {
+        return BUILT_IN.keySet().stream()
+                .filter(key -> values.get(key) instanceof String name
+                        && !BUILT_IN.get(key).contains(name))
+                .sorted()
+                .toList();
     }
 
     private static SaslLogin login(Map<String, Object> values) {
@@ -166,7 +171,19 @@ final class SecurityConfigs {
         JaasEntry entry = inline != null
                 ? JaasConfig.parse(JAAS, inline)
                 : JaasConfig.section(JAAS_SECTION).orElseThrow(SecurityConfigs::noLogin);
-        return SaslLogins.of((String) values.get(MECHANISM), entry, values);
+        String mechanism = (String) values.get(MECHANISM);
+        List<String> keys = pluginKeys(values);
+        if (SaslLogins.module(mechanism) == null || (keys.isEmpty() && SaslLogins.isBuiltIn(entry.loginModule()))) {
+            return SaslLogins.of(mechanism, entry, values);
+        }
+        String setting = keys.isEmpty() ? "The JAAS configuration" : keys.get(0);
+        String className = keys.isEmpty() ? entry.loginModule() : (String) values.get(setting);
+        if (mechanism.equals("GSSAPI")) {
+            throw new ConfigException(setting + " names the plugin " + className
+                    + ", but GSSAPI works only with Kafka's own login and handlers. Remove it, or set " + MECHANISM
+                    + ".");
+        }
+        return PluginAdapters.find(ClientLoginAdapter.class, setting, className).logIn(mechanism, className, values);
     }
 
     private static ConfigException noLogin() {

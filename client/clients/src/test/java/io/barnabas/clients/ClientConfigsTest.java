@@ -9,6 +9,7 @@ import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigType;
+import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.security.ClientSecurity;
@@ -135,13 +136,20 @@ class ClientConfigsTest {
     }
 
     @Test
-    void shouldLoadNoClassesOfOthers() {
+    void shouldSayWhyALoginPluginCannotRun() {
         for (String key : List.of(
-                "ssl.engine.factory.class",
-                "sasl.login.class",
-                "sasl.login.callback.handler.class",
-                "sasl.client.callback.handler.class",
-                "security.providers")) {
+                "sasl.login.class", "sasl.login.callback.handler.class", "sasl.client.callback.handler.class")) {
+            Map<String, String> settings = new HashMap<>(Map.of(
+                    "security.protocol", "SASL_SSL", "sasl.jaas.config", "org.acme.M required;", key, "org.acme.Mine"));
+            assertTrue(refusal(settings).startsWith(key + " names the plugin org.acme.Mine, but GSSAPI works only"));
+            settings.put("sasl.mechanism", "PLAIN");
+            assertEquals(PluginAdapters.whyUnavailable(key, "org.acme.Mine"), refusal(settings));
+        }
+    }
+
+    @Test
+    void shouldLoadNoClassesOfOthers() {
+        for (String key : List.of("ssl.engine.factory.class", "security.providers")) {
             String message = refusal(Map.of("security.protocol", "SASL_SSL", key, "org.acme.Mine"));
             assertTrue(message.startsWith("Invalid value org.acme.Mine for configuration " + key), message);
         }
@@ -152,7 +160,7 @@ class ClientConfigsTest {
                 "PLAIN",
                 "sasl.jaas.config",
                 "org.acme.M required;"));
-        assertTrue(jaas.contains("org.acme.M. It needs org.apache.kafka.common.security.plain.PlainLoginModule"), jaas);
+        assertEquals(PluginAdapters.whyUnavailable("The JAAS configuration", "org.acme.M"), jaas);
         String mechanism = refusal(Map.of(
                 "security.protocol", "SASL_SSL", "sasl.mechanism", "ACME", "sasl.jaas.config", "org.acme.M required;"));
         assertTrue(mechanism.startsWith("SASL mechanism ACME is not supported. Supported are GSSAPI,"), mechanism);

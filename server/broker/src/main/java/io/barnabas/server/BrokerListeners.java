@@ -1,7 +1,10 @@
 package io.barnabas.server;
 
+import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.common.security.scram.ScramServer.Account;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.server.config.BrokerReconfigurable;
@@ -9,6 +12,7 @@ import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.listener.UserCredentials;
@@ -16,6 +20,8 @@ import io.barnabas.server.security.token.DelegationTokens;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -37,6 +43,8 @@ final class BrokerListeners implements BrokerReconfigurable {
     private final UserCredentials credentials;
     private final BrokerSecurity security;
     private SocketServer socketServer;
+    private DynamicBrokerConfig dynamicConfig;
+    private CompletableFuture<?> lastChange = CompletableFuture.completedFuture(null);
     private boolean usesScram;
     private boolean usesTls;
 
@@ -50,6 +58,7 @@ final class BrokerListeners implements BrokerReconfigurable {
             KafkaConfig config,
             ClusterCoordination coordination,
             Supplier<DelegationTokens> tokens,
+            PluginHost plugins,
             ScheduledExecutorService scheduler,
             Time time) {
         this.coordination = coordination;
@@ -58,11 +67,14 @@ final class BrokerListeners implements BrokerReconfigurable {
         this.storeTimeoutMs = config.zooKeeper().connectionTimeoutMs();
         this.credentials = new UserCredentials(coordination.configStore());
         try {
-            this.security = new BrokerSecurity(config, (mechanism, name, isToken) -> {
-                DelegationTokens present = isToken ? tokens.get() : null;
-                Account ofToken = present == null ? null : present.find(name, mechanism);
-                return isToken ? ofToken : credentials.find(name, mechanism);
-            });
+            this.security = new BrokerSecurity(
+                    config,
+                    (mechanism, name, isToken) -> {
+                        DelegationTokens present = isToken ? tokens.get() : null;
+                        Account ofToken = present == null ? null : present.find(name, mechanism);
+                        return isToken ? ofToken : credentials.find(name, mechanism);
+                    },
+                    plugins);
         } catch (ConfigException e) {
             throw new StartupException(e.getMessage(), e);
         }
@@ -74,7 +86,8 @@ final class BrokerListeners implements BrokerReconfigurable {
     }
 
     /** Follows changed settings from now on. */
-    void follow(DynamicBrokerConfig dynamicConfig, SocketServer server) {
+    void follow(DynamicBrokerConfig followed, SocketServer server) {
+        dynamicConfig = followed;
         socketServer = server;
         dynamicConfig.addReconfigurable(BrokerReconfigurables.certificates(security));
         dynamicConfig.addReconfigurable(this);
@@ -87,16 +100,38 @@ final class BrokerListeners implements BrokerReconfigurable {
 
     @Override
     public void reconfigure(KafkaConfig before, KafkaConfig after) {
+        // A plugin can take long to start, and the scheduler must not wait for it. Changes stay in order.
+        boolean waits = PluginAdapters.areAvailable();
+        Executor loader =
+                task -> DaemonThreads.named("listener-change").newThread(task).start();
+        lastChange = lastChange
+                .thenApplyAsync(done -> security.listeners(after), waits ? loader : Runnable::run)
+                .thenAcceptAsync(protections -> apply(after, protections), waits ? scheduler : Runnable::run)
+                .exceptionally(failure -> {
+                    logFailure(failure.getCause());
+                    return null;
+                });
+    }
+
+    private void apply(KafkaConfig after, Map<String, ListenerSecurity> protections) {
+        Collection<ListenerSecurity> previous = security.allListeners().values();
         try {
-            Map<String, ListenerSecurity> protections = security.listeners(after);
             prepare(protections.values());
             socketServer.updateListeners(Listeners.endpoints(after, protections));
-            security.updateListeners(after, protections);
-        } catch (ConfigException | StartupException | SocketServerBindException e) {
-            LOG.error("Could not change the listeners. The previous ones stay in use: {}", e.getMessage());
-            return;
+            security.updateListeners(dynamicConfig.current().effective(), protections);
+        } finally {
+            security.closeUnused(previous);
+            security.closeUnused(protections.values());
         }
         coordination.updateEndPoints(Listeners.advertised(after, socketServer::boundPort));
+    }
+
+    private static void logFailure(Throwable e) {
+        if (e instanceof ConfigException || e instanceof StartupException || e instanceof SocketServerBindException) {
+            LOG.error("Could not change the listeners. The previous ones stay in use: {}", e.getMessage());
+        } else {
+            LOG.error("Could not change the listeners", Failures.triage(e));
+        }
     }
 
     private void prepare(Collection<ListenerSecurity> listeners) {

@@ -26,7 +26,7 @@ public final class AdminConfig {
         List<ConfigKey<?>> keys = ClientConfigs.keys("", REQUEST_TIMEOUT_MS, SEND_BUFFER_BYTES, RECEIVE_BUFFER_BYTES);
         keys.add(ConfigKey.int32(DEFAULT_API_TIMEOUT_MS, 60_000, Importance.MEDIUM, "How long a call may take, in ms.")
                 .atLeast(0));
-        this.values = ConfigDef.of(keys).parse(ConfigProviders.resolve(settings));
+        this.values = ConfigDef.of(keys).parseKeepingUnknown(ConfigProviders.resolve(settings));
     }
 
     Map<String, Object> values() {

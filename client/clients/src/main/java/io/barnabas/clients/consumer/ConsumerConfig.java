@@ -72,7 +72,7 @@ public final class ConsumerConfig {
      */
     public ConsumerConfig(Map<String, String> settings) {
         ConfigDef definition = ConfigDef.of(keys());
-        values = definition.parse(ConfigProviders.resolve(settings));
+        values = definition.parseKeepingUnknown(ConfigProviders.resolve(settings));
         for (String name : settings.keySet()) {
             if (definition.key(name).isEmpty() && !WITHOUT_EFFECT.contains(name)) {
                 unknown.add(name);

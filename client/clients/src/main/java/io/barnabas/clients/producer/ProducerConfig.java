@@ -51,7 +51,7 @@ public final class ProducerConfig {
      * @throws ConfigException when a value cannot be used
      */
     public ProducerConfig(Map<String, String> settings) {
-        values = ConfigDef.of(keys()).parse(ConfigProviders.resolve(settings));
+        values = ConfigDef.of(keys()).parseKeepingUnknown(ConfigProviders.resolve(settings));
         idempotent = idempotence(settings);
         throwIfTransactionalWithoutNumbers();
         deliveryTimeoutMs = deliveryTimeout(settings.containsKey(DELIVERY_TIMEOUT_MS));

@@ -52,4 +52,11 @@ public final class ConfigDef {
         }
         return values;
     }
+
+    /** Like {@link #parse}, and keeps the text of unknown settings, which plugins may read. */
+    public Map<String, Object> parseKeepingUnknown(Map<String, String> settings) {
+        Map<String, Object> values = new HashMap<>(settings);
+        values.putAll(parse(settings));
+        return values;
+    }
 }

@@ -35,7 +35,8 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
         int index = nextIndex.getAndUpdate(i -> i == Integer.MAX_VALUE ? 0 : i + 1);
         Connection connection = new Connection(services, channel, endpoint, index);
         SecurityProtocol protocol = endpoint.security().protocol();
-        if (protocol == SecurityProtocol.PLAINTEXT) {
+        if (protocol == SecurityProtocol.PLAINTEXT
+                && !endpoint.security().plugins().hasBuilder()) {
             connection.onAuthenticated();
         } else {
             LoginMemory memory = loginMemories.computeIfAbsent(channel.eventLoop(), loop -> newLoginMemory());

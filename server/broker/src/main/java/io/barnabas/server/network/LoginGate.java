@@ -4,6 +4,8 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
+import io.barnabas.server.security.plugin.Identity;
+import io.barnabas.server.security.plugin.Peer;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -34,7 +36,7 @@ final class LoginGate {
         REQUEST,
         /** A SASL token without a request header. */
         TOKEN,
-        /** None, because such a token is being evaluated or was refused. */
+        /** None, because such a token is being evaluated or was refused, or because the principal builder has not answered. */
         NOTHING
     }
 
@@ -45,7 +47,9 @@ final class LoginGate {
     /** Null on a listener without SASL. */
     private final SaslServerAuthenticator login;
 
-    private KafkaPrincipal certificatePrincipal = KafkaPrincipal.ANONYMOUS;
+    /** On a listener without SASL. */
+    private Identity identity = Identity.ANONYMOUS;
+
     private Next next = Next.REQUEST;
     private int countedLogins;
 
@@ -55,6 +59,9 @@ final class LoginGate {
         this.connection = connection;
         this.channel = channel;
         this.login = security.newLogin(services.loginThreads().blocking(), services.time());
+        if (login == null && security.plugins().hasBuilder()) {
+            next = Next.NOTHING;
+        }
     }
 
     /** The SASL login, or null if the listener has none. */
@@ -63,21 +70,52 @@ final class LoginGate {
     }
 
     KafkaPrincipal principal() {
-        return login == null ? certificatePrincipal : login.principal();
+        return login == null ? identity.principal() : login.principal();
     }
 
     /** Whether {@link #principal} is the client's final one. */
     boolean isPrincipalKnown() {
-        return login == null || login.isComplete();
+        return login == null ? !isBusy() : login.isComplete();
     }
 
     boolean isByDelegationToken() {
-        return login != null && login.isByToken();
+        return login == null ? identity.byToken() : login.isByToken();
     }
 
     /** Whether the next frame has to wait. */
     boolean isBusy() {
         return next == Next.NOTHING;
+    }
+
+    /** The client has connected. */
+    void onOpened() {
+        if (!security.protocol().usesTls() && security.plugins().hasBuilder()) {
+            introduce(null);
+        }
+    }
+
+    /** Tells the principal builder about the connection: at once, or with SASL after the login. */
+    private void introduce(SSLSession session) {
+        Peer peer = new Peer(connection.clientAddress(), session);
+        if (login != null) {
+            login.setPeer(peer);
+        } else {
+            security.plugins().identify(peer).whenCompleteAsync(this::onBuilt, channel.eventLoop());
+        }
+    }
+
+    private void onBuilt(Identity built, Throwable failure) {
+        if (failure != null) {
+            fail(failure.getMessage());
+        } else if (connection.isOpen()) {
+            identity = built;
+            next = Next.REQUEST;
+            if (security.protocol().usesTls()) {
+                connection.metrics().onLogin(false);
+            }
+            connection.onAuthenticated();
+            connection.resumeRequests();
+        }
     }
 
     /** The TLS handshake has ended. */
@@ -90,8 +128,12 @@ final class LoginGate {
         }
         SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
         connection.metrics().onEncrypted(session);
+        if (security.plugins().hasBuilder()) {
+            introduce(session);
+            return;
+        }
         try {
-            certificatePrincipal = security.principalOf(session);
+            identity = new Identity(security.principalOf(session), false);
             if (login == null) {
                 connection.metrics().onLogin(false);
                 connection.onAuthenticated();

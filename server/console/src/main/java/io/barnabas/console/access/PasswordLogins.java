@@ -12,12 +12,15 @@ import io.barnabas.console.access.LoginQueue.Client;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.network.PeerLogger;
+import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
+import io.barnabas.server.security.plugin.Peer;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -47,7 +50,7 @@ public final class PasswordLogins implements AutoCloseable {
     private final ThreadPoolExecutor thread = DaemonThreads.pool("http-logins", 1, 1, IDLE_THREAD_S);
 
     private record Login(
-            Client client, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
+            Client client, Peer peer, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
 
     /** @param security of a listener with SASL */
     public PasswordLogins(ListenerSecurity security, PeerLogger log, Time time) {
@@ -80,7 +83,9 @@ public final class PasswordLogins implements AutoCloseable {
         int colon = credentials.indexOf(':');
         Client client =
                 new Client(request.clientAddress(), request.clientPort(), credentials.substring(0, Math.max(0, colon)));
-        Login dropped = waiting.add(client, new Login(client, credentials.substring(colon + 1), accepted, refused));
+        Peer peer = new Peer(request.clientAddress(), request.tls());
+        Login dropped =
+                waiting.add(client, new Login(client, peer, credentials.substring(colon + 1), accepted, refused));
         if (dropped != null) {
             dropped.refused()
                     .accept(Response.text(
@@ -104,6 +109,9 @@ public final class PasswordLogins implements AutoCloseable {
         for (Login login = waiting.poll(); login != null && !thread.isShutdown(); login = waiting.poll()) {
             try {
                 checkNow(login);
+            } catch (PluginException e) {
+                log.failedLogin(login.client().address().toString(), "HTTP", e.getMessage());
+                login.refused().accept(undecided());
             } catch (RuntimeException e) {
                 LOG.error("The HTTP request of {} failed", login.client().address(), e);
                 login.refused().accept(Response.text(500, "The request failed. The broker's log says why."));
@@ -112,7 +120,7 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private void checkNow(Login login) {
-        KafkaPrincipal principal = principalOf(login.client().user(), login.password());
+        KafkaPrincipal principal = principalOf(login.peer(), login.client().user(), login.password());
         if (principal != null) {
             waiting.onLoggedIn(login.client());
             login.accepted().accept(principal);
@@ -128,13 +136,23 @@ public final class PasswordLogins implements AutoCloseable {
         return Response.text(401, text, Map.of("WWW-Authenticate", "Basic realm=\"Kafka\", charset=\"UTF-8\""));
     }
 
-    /** Returns null if the name or the password is wrong. */
-    private KafkaPrincipal principalOf(String user, String password) {
+    /** The response if a plugin has failed. */
+    static Response undecided() {
+        return Response.text(503, "The broker could not check who you are. Its log says why.");
+    }
+
+    /**
+     * Returns null if the name or the password is wrong.
+     *
+     * @throws PluginException if a plugin fails
+     */
+    private KafkaPrincipal principalOf(Peer peer, String user, String password) {
         if (user.isEmpty()) {
             return null;
         }
         for (String mechanism : mechanisms()) {
             KafkaPrincipal principal = login(
+                    peer,
                     mechanism.equals(PLAIN)
                             ? new PlainClient(user, password)
                             : new ScramClient(
@@ -155,18 +173,24 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     /** Plays the client's side of the exchange, because HTTP has only its result. */
-    private KafkaPrincipal login(SaslClient client) {
+    private KafkaPrincipal login(Peer peer, SaslClient client) {
         SaslServerAuthenticator login = newLogin();
+        login.setPeer(peer);
         login.choose(client.getMechanismName());
         try {
             byte[] answer = new byte[0];
             while (!login.isComplete()) {
-                SaslServerAuthenticator.Step[] result = new SaslServerAuthenticator.Step[1];
-                login.evaluate(client.evaluateChallenge(answer), Runnable::run, step -> result[0] = step);
-                if (result[0].refusal() != null) {
+                CompletableFuture<SaslServerAuthenticator.Step> result = new CompletableFuture<>();
+                login.evaluate(client.evaluateChallenge(answer), Runnable::run, result::complete);
+                // It waits only for plugins, which have a time limit.
+                SaslServerAuthenticator.Step step = result.join();
+                if (step.undecided()) {
+                    throw new PluginException(step.refusal(), null);
+                }
+                if (step.refusal() != null) {
                     return null;
                 }
-                answer = result[0].token();
+                answer = step.token();
             }
             return login.principal();
         } catch (SaslException e) {

@@ -1,5 +1,8 @@
 package io.barnabas.common.security.sasl;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
@@ -11,6 +14,11 @@ public interface SaslLogin {
      */
     default boolean canBlock() {
         return false;
+    }
+
+    /** Runs a step that uses {@link #newClient} or its client for an event loop: on the executor if it can block. */
+    default <T> CompletableFuture<T> compute(Supplier<T> step, Executor blocking) {
+        return CompletableFuture.supplyAsync(step, canBlock() ? blocking : Runnable::run);
     }
 
     /**

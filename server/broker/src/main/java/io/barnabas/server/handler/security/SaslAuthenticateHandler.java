@@ -30,6 +30,8 @@ public final class SaslAuthenticateHandler implements RequestHandler<SaslAuthent
                 context.respond(new SaslAuthenticateResponseData()
                         .setAuthBytes(step.token() == null ? new byte[0] : step.token())
                         .setSessionLifetimeMs(step.sessionLifetimeMs()));
+            } else if (step.undecided()) {
+                context.closeConnection(step.refusal());
             } else {
                 context.refuseLogin(
                         errorResponse(request, context.apiVersion(), Errors.SASL_AUTHENTICATION_FAILED, step.refusal()),

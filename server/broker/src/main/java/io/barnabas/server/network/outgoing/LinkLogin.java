@@ -7,7 +7,6 @@ import io.barnabas.common.security.sasl.SaslClientAuthenticator;
 import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import javax.security.sasl.SaslException;
@@ -45,7 +44,7 @@ final class LinkLogin {
             Listener listener) {
         this.login = login;
         this.connection = connection;
-        this.computing = login.canBlock() ? blocking : Runnable::run;
+        this.computing = blocking;
         this.sending = login.canBlock() ? eventLoop : Runnable::run;
         this.deadlineNs = deadlineNs;
         this.listener = listener;
@@ -66,7 +65,7 @@ final class LinkLogin {
 
     private void step(Step step) {
         try {
-            CompletableFuture.supplyAsync(() -> compute(step), computing)
+            login.compute(() -> compute(step), computing)
                     .whenCompleteAsync(
                             (request, failure) -> {
                                 if (failure != null) {

@@ -13,10 +13,13 @@ import io.barnabas.server.config.TlsChangeRules;
 import io.barnabas.server.config.keys.SaslConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.SslConfigs;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
 import io.barnabas.server.security.sasl.SaslServerFactory.ScramAccounts;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +34,7 @@ public final class BrokerSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSecurity.class);
 
     private final ScramAccounts accounts;
+    private final PluginHost host;
     private final CertificateExpiry expiry = new CertificateExpiry();
     private final FileStates files = new FileStates();
     private volatile Map<String, ListenerSecurity> listeners = Map.of();
@@ -39,12 +43,20 @@ public final class BrokerSecurity {
 
     private KafkaConfig config;
 
+    /** Runs no plugin. Logins that need one fail. */
+    public BrokerSecurity(KafkaConfig config, ScramAccounts accounts) {
+        this(config, accounts, null);
+    }
+
     /**
+     * Blocks while plugins start.
+     *
      * @param accounts finds SCRAM credentials
      * @throws ConfigException if settings, certificates or login entries cannot be used; the message names the setting
      */
-    public BrokerSecurity(KafkaConfig config, ScramAccounts accounts) {
+    public BrokerSecurity(KafkaConfig config, ScramAccounts accounts, PluginHost host) {
         this.config = config;
+        this.host = host;
         this.accounts = accounts;
         this.listeners = listeners(config);
         this.links = links(config);
@@ -56,20 +68,32 @@ public final class BrokerSecurity {
     }
 
     /**
-     * The protection of the listeners in a changed configuration, by their names. Listeners that exist keep theirs.
+     * The protection of the listeners in a changed configuration, by their names. Listeners that exist keep theirs. It blocks
+     * while plugins start, and so holds no lock: make one change at a time, and end it with {@link #closeUnused}.
      *
      * @throws ConfigException if a new one cannot be protected as its settings say
      */
-    public synchronized Map<String, ListenerSecurity> listeners(KafkaConfig changed) {
+    public Map<String, ListenerSecurity> listeners(KafkaConfig changed) {
         // Apache's brokers and tools can store names of third-party plugins in ZooKeeper.
         changed.throwIfRefused();
         Map<String, ListenerSecurity> protections = new LinkedHashMap<>();
-        for (Listener listener : changed.listeners().listeners()) {
-            ListenerSecurity present = listeners.get(listener.name());
-            boolean stays = present != null && present.protocol() == listener.securityProtocol();
-            protections.put(listener.name(), stays ? present : listenerSecurity(changed, listener));
+        try {
+            for (Listener listener : changed.listeners().listeners()) {
+                ListenerSecurity present = listeners.get(listener.name());
+                boolean stays = present != null && present.protocol() == listener.securityProtocol();
+                protections.put(listener.name(), stays ? present : listenerSecurity(changed, listener));
+            }
+        } catch (RuntimeException e) {
+            closeUnused(protections.values());
+            throw e;
         }
         return protections;
+    }
+
+    /** Closes the plugins of those protections that no present listener has. */
+    public void closeUnused(Collection<ListenerSecurity> protections) {
+        protections.stream().filter(each -> !listeners.containsValue(each)).forEach(each -> each.plugins()
+                .close());
     }
 
     /** Replaces the listeners after a change of the configuration. */
@@ -152,8 +176,19 @@ public final class BrokerSecurity {
     }
 
     private ListenerSecurity listenerSecurity(KafkaConfig config, Listener listener) {
+        ListenerPlugins plugins = new ListenerPlugins(config, listener.name(), host);
+        try {
+            plugins.loadBuilder();
+            return listenerSecurity(config, listener, plugins);
+        } catch (RuntimeException e) {
+            plugins.close();
+            throw e;
+        }
+    }
+
+    private ListenerSecurity listenerSecurity(KafkaConfig config, Listener listener, ListenerPlugins plugins) {
         SecurityProtocol protocol = listener.securityProtocol();
-        if (protocol == SecurityProtocol.PLAINTEXT) {
+        if (protocol == SecurityProtocol.PLAINTEXT && !plugins.hasBuilder()) {
             return ListenerSecurity.PLAINTEXT;
         }
         ListenerSettings settings = new ListenerSettings(config, listener.name());
@@ -164,11 +199,13 @@ public final class BrokerSecurity {
                         ? new CertificateNames(settings.get(SslConfigs.SSL_PRINCIPAL_MAPPING_RULES))
                         : UnaryOperator.identity(),
                 protocol.usesSasl()
-                        ? new SaslServerFactory(settings, new BrokerLogins(config, listener.name()), accounts).create()
+                        ? new SaslServerFactory(settings, new BrokerLogins(config, listener.name()), accounts)
+                                .create(plugins)
                         : null,
                 new LoginLimits(
                         settings.get(SaslConfigs.SASL_SERVER_MAX_RECEIVE_SIZE),
-                        config.get(SecurityConfigs.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS)));
+                        config.get(SecurityConfigs.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS)),
+                plugins);
     }
 
     /** Clients of SASL_SSL need no certificate unless their own listener asks for it. */
@@ -179,7 +216,7 @@ public final class BrokerSecurity {
                 : tls;
     }
 
-    private static Map<String, ClientSecurity> links(KafkaConfig config) {
+    private Map<String, ClientSecurity> links(KafkaConfig config) {
         Map<String, ClientSecurity> links = new ConcurrentHashMap<>();
         for (String listener : Set.copyOf(config.listeners().betweenBrokers())) {
             links.put(listener, clientSecurity(config, listener));
@@ -187,7 +224,7 @@ public final class BrokerSecurity {
         return links;
     }
 
-    private static ClientSecurity clientSecurity(KafkaConfig config, String listener) {
+    private ClientSecurity clientSecurity(KafkaConfig config, String listener) {
         SecurityProtocol protocol = config.listeners().securityProtocol(listener);
         if (protocol == SecurityProtocol.PLAINTEXT) {
             return ClientSecurity.PLAINTEXT;
@@ -199,7 +236,9 @@ public final class BrokerSecurity {
                         : null,
                 protocol.usesSasl()
                         ? new BrokerLogins(config, listener)
-                                .toOtherBrokers(config.get(SaslConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL))
+                                .toOtherBrokers(
+                                        config.get(SaslConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL),
+                                        new ListenerPlugins(config, listener, host))
                         : null);
     }
 }

@@ -5,6 +5,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
 import io.barnabas.server.security.sasl.SaslServers;
 import java.util.concurrent.Executor;
@@ -16,8 +17,8 @@ import javax.net.ssl.SSLSession;
 /** Protects the connections of one listener. Its certificate can be replaced. Thread-safe. */
 public final class ListenerSecurity {
     /** Neither encrypted nor authenticated. It loads no class of TLS or SASL. */
-    public static final ListenerSecurity PLAINTEXT =
-            new ListenerSecurity(SecurityProtocol.PLAINTEXT, null, UnaryOperator.identity(), null, LoginLimits.NONE);
+    public static final ListenerSecurity PLAINTEXT = new ListenerSecurity(
+            SecurityProtocol.PLAINTEXT, null, UnaryOperator.identity(), null, LoginLimits.NONE, ListenerPlugins.NONE);
 
     /**
      * Limits on clients that are not logged in.
@@ -33,6 +34,7 @@ public final class ListenerSecurity {
     private final UnaryOperator<String> certificateNames;
     private final SaslServers saslServers;
     private final LoginLimits limits;
+    private final ListenerPlugins plugins;
     private volatile TlsContext tls;
 
     /**
@@ -45,7 +47,8 @@ public final class ListenerSecurity {
             TlsContext tls,
             UnaryOperator<String> certificateNames,
             SaslServers saslServers,
-            LoginLimits limits) {
+            LoginLimits limits,
+            ListenerPlugins plugins) {
         if (protocol.usesTls() != (tls != null) || protocol.usesSasl() != (saslServers != null)) {
             throw new IllegalArgumentException(protocol + " needs other parts than these");
         }
@@ -54,6 +57,7 @@ public final class ListenerSecurity {
         this.certificateNames = certificateNames;
         this.saslServers = saslServers;
         this.limits = limits;
+        this.plugins = plugins;
     }
 
     public SecurityProtocol protocol() {
@@ -62,6 +66,10 @@ public final class ListenerSecurity {
 
     public LoginLimits limits() {
         return limits;
+    }
+
+    public ListenerPlugins plugins() {
+        return plugins;
     }
 
     /** The certificate and parameters of new connections; null without TLS. */
@@ -95,7 +103,8 @@ public final class ListenerSecurity {
     }
 
     /**
-     * The principal of a client's certificate. It is {@link KafkaPrincipal#ANONYMOUS} if the client has none.
+     * The principal of a client's certificate. It is {@link KafkaPrincipal#ANONYMOUS} if the client has none. A principal
+     * builder replaces this.
      *
      * @throws IllegalArgumentException if no rule gives its name a principal
      */

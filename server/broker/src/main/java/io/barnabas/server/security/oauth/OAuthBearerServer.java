@@ -36,8 +36,8 @@ public final class OAuthBearerServer extends AbstractSaslServer {
         }
     }
 
-    /** {@code n,[a=NAME],^Aauth=Bearer TOKEN^A[NAME=VALUE^A]...^A} */
-    private static String bearerToken(String message) throws SaslException {
+    /** The token in a message {@code n,[a=NAME],^Aauth=Bearer TOKEN^A[NAME=VALUE^A]...^A} */
+    public static String bearerToken(String message) throws SaslException {
         String[] parts = message.split(SEPARATOR, -1);
         boolean complete = message.startsWith("n,") && message.endsWith(SEPARATOR + SEPARATOR);
         for (String part : parts) {

@@ -8,6 +8,8 @@ import io.barnabas.common.security.jaas.JaasEntry;
 import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
+import io.barnabas.server.config.PluginSetting;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +38,7 @@ public final class BrokerLogins {
             JaasEntry entry = JaasConfig.parse(key, new Password(value));
             if (!entry.loginModule().equals(module)) {
                 throw new ConfigException(key + " names the login module " + entry.loginModule()
-                        + ", which this broker cannot load. " + mechanism + " is served with " + module + ".");
+                        + ". Without a third-party callback handler, " + mechanism + " needs " + module + ".");
             }
             return Optional.of(entry);
         }
@@ -56,19 +58,18 @@ public final class BrokerLogins {
         return JaasConfig.loginModules(own).isEmpty() ? SECTION : own;
     }
 
-    /** @throws ConfigException if the JAAS configuration of a mechanism names a module that is not built in */
-    void throwIfForeignModule(String mechanism) {
+    /** The modules in the JAAS configuration of a mechanism that are not built in. */
+    List<PluginSetting> foreignModules(String mechanism) {
         String key = key(mechanism);
         String value = config.originals().get(key);
         List<String> modules = value == null
                 ? JaasConfig.loginModules(section())
                 : List.of(JaasConfig.parse(key, new Password(value)).loginModule());
-        for (String module : modules) {
-            if (!SaslLogins.isBuiltIn(module)) {
-                throw new ConfigException((value == null ? "The JAAS section " + section() : key)
-                        + " names the login module " + module + ", which this broker cannot load.");
-            }
-        }
+        String source = value == null ? "The JAAS section " + section() : key;
+        return modules.stream()
+                .filter(module -> !SaslLogins.isBuiltIn(module))
+                .map(module -> new PluginSetting(PluginSetting.Kind.LOGIN, source, module))
+                .toList();
     }
 
     /** @throws ConfigException if there is none; the message says where it belongs */
@@ -80,8 +81,10 @@ public final class BrokerLogins {
     }
 
     /** The login of this broker to this listener of other brokers. */
-    public SaslLogin toOtherBrokers(String mechanism) {
-        return SaslLogins.of(mechanism, required(mechanism), new ListenerSettings(config, listener).sasl(mechanism));
+    public SaslLogin toOtherBrokers(String mechanism, ListenerPlugins plugins) {
+        return plugins.toOtherBrokers(mechanism, foreignModules(mechanism))
+                .orElseGet(() -> SaslLogins.of(
+                        mechanism, required(mechanism), new ListenerSettings(config, listener).sasl(mechanism)));
     }
 
     private String key(String mechanism) {

@@ -4,7 +4,10 @@ import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
 import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
+import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.plugin.Identity;
+import io.barnabas.server.security.plugin.Peer;
 import io.barnabas.server.security.sasl.SaslServers.Mechanism;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,8 +41,17 @@ public final class SaslServerAuthenticator {
      * @param token the server's message; null if the login is refused, or complete without a further message
      * @param sessionLifetimeMs how long the login is valid; 0 for ever, or while it is not complete
      * @param refusal why the login is refused, in words for the client; null if it is not
+     * @param undecided whether it is refused because a plugin has failed. The reason is only for the log then, and the client gets no
+     *     answer: it would take a refusal as final
      */
-    public record Step(byte[] token, long sessionLifetimeMs, String refusal) {}
+    public record Step(byte[] token, long sessionLifetimeMs, String refusal, boolean undecided) {
+        Step(byte[] token, long sessionLifetimeMs, String refusal) {
+            this(token, sessionLifetimeMs, refusal, false);
+        }
+    }
+
+    /** @param built null unless a principal builder has named the client */
+    private record Outcome(Step step, Identity built) {}
 
     private enum State {
         NEW,
@@ -55,6 +67,7 @@ public final class SaslServerAuthenticator {
     private String mechanismName;
     private Mechanism mechanism;
     private SaslServer server;
+    private Peer peer;
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private boolean byToken;
     private boolean expires;
@@ -72,6 +85,11 @@ public final class SaslServerAuthenticator {
         this.servers = servers;
         this.blocking = blocking;
         this.time = time;
+    }
+
+    /** Describes the connection to a principal builder. Call it before the first message. */
+    public void setPeer(Peer newPeer) {
+        peer = newPeer;
     }
 
     /** The enabled mechanisms, for a client that wants another one. */
@@ -149,12 +167,23 @@ public final class SaslServerAuthenticator {
      * @param eventLoop the connection's event loop, on which the result is delivered
      */
     public void evaluate(byte[] message, Executor eventLoop, Consumer<Step> onStep) {
-        if (!mechanism.canBlock()) {
+        boolean usesPlugins = servers.plugins().takePartIn(mechanismName);
+        if (!mechanism.canBlock() && !usesPlugins) {
             onStep.accept(finish(exchange(message)));
             return;
         }
         if (!servers.waitingBytes().tryAcquire(message.length)) {
             onStep.accept(finish(new Step(null, 0, BUSY)));
+            return;
+        }
+        if (usesPlugins) {
+            servers.plugins().submit(() -> exchangeAndBuild(message)).whenComplete((outcome, failure) -> {
+                servers.waitingBytes().release(message.length);
+                eventLoop.execute(() -> onStep.accept(
+                        failure == null
+                                ? finish(outcome.step(), outcome.built())
+                                : finish(new Step(null, 0, String.valueOf(failure.getMessage()), true))));
+            });
             return;
         }
         try {
@@ -169,6 +198,15 @@ public final class SaslServerAuthenticator {
         }
     }
 
+    /** One task does both, because a handler may leave data for the builder in its thread. */
+    private Outcome exchangeAndBuild(byte[] message) {
+        Step step = exchange(message);
+        boolean builds = step.refusal() == null
+                && server.isComplete()
+                && servers.plugins().hasBuilder();
+        return new Outcome(step, builds ? servers.plugins().build(peer, server, message) : null);
+    }
+
     /** Touches nothing but the SASL server, because it may run on another thread. */
     private Step exchange(byte[] message) {
         try {
@@ -178,6 +216,8 @@ public final class SaslServerAuthenticator {
             return new Step(server.evaluateResponse(message), 0, null);
         } catch (LoginRefusedException e) {
             return new Step(null, 0, e.getMessage());
+        } catch (PluginException e) {
+            throw e;
         } catch (SaslException | RuntimeException e) {
             LOG.debug("A login by {} failed", mechanismName, e);
             return new Step(
@@ -193,6 +233,10 @@ public final class SaslServerAuthenticator {
     }
 
     private Step finish(Step step) {
+        return finish(step, null);
+    }
+
+    private Step finish(Step step, Identity built) {
         if (step.refusal() != null) {
             state = State.FAILED;
             return step;
@@ -202,7 +246,7 @@ public final class SaslServerAuthenticator {
         }
         KafkaPrincipal newPrincipal;
         try {
-            newPrincipal = mechanism.principal(server.getAuthorizationID());
+            newPrincipal = built != null ? built.principal() : mechanism.principal(server.getAuthorizationID());
         } catch (RuntimeException | Error e) {
             LOG.warn("Refusing a login because its name has no principal: {}", LogText.escape(e.getMessage()));
             state = State.FAILED;
@@ -216,7 +260,9 @@ public final class SaslServerAuthenticator {
                     "Cannot change principals during re-authentication from " + principal + " to " + newPrincipal);
         }
         principal = newPrincipal;
-        byToken = Boolean.TRUE.equals(server.getNegotiatedProperty(AbstractSaslServer.BY_DELEGATION_TOKEN));
+        byToken = built != null
+                ? built.byToken()
+                : Boolean.TRUE.equals(server.getNegotiatedProperty(AbstractSaslServer.BY_DELEGATION_TOKEN));
         revoked = (BooleanSupplier) server.getNegotiatedProperty(AbstractSaslServer.CREDENTIAL_REVOKED);
         long lifetimeMs = lifetimeMs((Long) server.getNegotiatedProperty(AbstractSaslServer.CREDENTIAL_EXPIRES_MS));
         state = State.COMPLETE;

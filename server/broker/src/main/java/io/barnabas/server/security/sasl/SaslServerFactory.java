@@ -19,6 +19,7 @@ import io.barnabas.server.security.oauth.OAuthBearerServer;
 import io.barnabas.server.security.oauth.SignedTokenValidator;
 import io.barnabas.server.security.oauth.TokenValidator;
 import io.barnabas.server.security.oauth.UnsecuredTokenValidator;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.SaslServers.Factory;
 import io.barnabas.server.security.sasl.SaslServers.Mechanism;
 import java.util.HashMap;
@@ -51,27 +52,33 @@ public final class SaslServerFactory {
     }
 
     /** @throws ConfigException if a mechanism is not supported or lacks a setting */
-    public SaslServers create() {
+    public SaslServers create(ListenerPlugins plugins) {
         Map<String, Mechanism> mechanisms = new HashMap<>();
         for (String name : settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS)) {
-            mechanisms.put(name, mechanism(name));
+            mechanisms.put(name, mechanism(name, plugins));
         }
-        return new SaslServers(mechanisms);
+        return new SaslServers(mechanisms, plugins);
     }
 
-    private Mechanism mechanism(String name) {
-        logins.throwIfForeignModule(name);
+    private Mechanism mechanism(String name, ListenerPlugins plugins) {
+        if (SaslLogins.module(name) == null) {
+            throw ConfigException.invalidValue(
+                    "sasl.enabled.mechanisms",
+                    name,
+                    "supported are GSSAPI, OAUTHBEARER, PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512");
+        }
+        Optional<Mechanism> handled =
+                plugins.loadHandler(name).map(servers -> mechanism(name, servers::get, true, UnaryOperator.identity()));
+        plugins.runModules(name, logins.foreignModules(name));
+        return handled.orElseGet(() -> builtIn(name));
+    }
+
+    private Mechanism builtIn(String name) {
         return switch (name) {
             case "PLAIN" -> plain();
-            case "SCRAM-SHA-256" -> scram(ScramMechanism.SCRAM_SHA_256);
-            case "SCRAM-SHA-512" -> scram(ScramMechanism.SCRAM_SHA_512);
             case "OAUTHBEARER" -> oauthBearer();
             case "GSSAPI" -> gssapi();
-            default ->
-                throw ConfigException.invalidValue(
-                        "sasl.enabled.mechanisms",
-                        name,
-                        "supported are GSSAPI, OAUTHBEARER, PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512");
+            default -> scram(ScramMechanism.forName(name).orElseThrow());
         };
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.server.security.sasl;
 
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -34,11 +35,17 @@ public final class SaslServers {
     static final int MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
     private final Map<String, Mechanism> mechanisms;
+    private final ListenerPlugins plugins;
     private final Semaphore waitingBytes = new Semaphore(MAX_WAITING_BYTES);
 
     /** @param mechanisms by their names in SASL */
-    SaslServers(Map<String, Mechanism> mechanisms) {
+    SaslServers(Map<String, Mechanism> mechanisms, ListenerPlugins plugins) {
         this.mechanisms = Map.copyOf(mechanisms);
+        this.plugins = plugins;
+    }
+
+    ListenerPlugins plugins() {
+        return plugins;
     }
 
     /** The names of the enabled mechanisms. */

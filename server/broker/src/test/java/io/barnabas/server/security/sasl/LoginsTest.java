@@ -23,6 +23,7 @@ import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ class LoginsTest {
                         new ListenerSettings(config, LISTENER),
                         new BrokerLogins(config, LISTENER),
                         (scram, name, isToken) -> null)
-                .create();
+                .create(new ListenerPlugins(config, LISTENER, null));
         return new SaslServerAuthenticator(servers, Runnable::run, Time.SYSTEM);
     }
 

@@ -13,6 +13,7 @@ import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.common.security.scram.ScramServer.Account;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ class SaslServerAuthenticatorTest {
                 new ListenerSettings(config, "EXTERNAL"),
                 new BrokerLogins(config, "EXTERNAL"),
                 (mechanism, name, isToken) -> isToken ? tokens.get(name) : new Account(CREDENTIAL, name, null));
-        return new SaslServerAuthenticator(factory.create(), Runnable::run, time);
+        return new SaslServerAuthenticator(factory.create(ListenerPlugins.NONE), Runnable::run, time);
     }
 
     private Step logIn(String name, boolean isToken) throws SaslException {
@@ -58,7 +59,8 @@ class SaslServerAuthenticatorTest {
     void shouldLimitTheBytesThatWaitForALoginThread() {
         // Given
         SaslServers servers = new SaslServers(
-                Map.of("PLAIN", new SaslServers.Mechanism(() -> new PlainServer(Map.of()), true, 0, name -> name)));
+                Map.of("PLAIN", new SaslServers.Mechanism(() -> new PlainServer(Map.of()), true, 0, name -> name)),
+                ListenerPlugins.NONE);
         List<Runnable> waiting = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
         Runnable logIn = () -> {
@@ -100,8 +102,8 @@ class SaslServerAuthenticatorTest {
                 true,
                 0,
                 name -> name);
-        SaslServerAuthenticator login =
-                new SaslServerAuthenticator(new SaslServers(Map.of("GSSAPI", broken)), Runnable::run, time);
+        SaslServerAuthenticator login = new SaslServerAuthenticator(
+                new SaslServers(Map.of("GSSAPI", broken), ListenerPlugins.NONE), Runnable::run, time);
         List<Step> steps = new ArrayList<>();
         // When
         login.choose("GSSAPI");

@@ -1,0 +1,2 @@
+/** SASL callback handlers, logins, JAAS modules and principal builders. */
+package io.barnabas.plugins.login;
