@@ -1,5 +1,6 @@
 package io.barnabas.coordination.acl;
 
+import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
@@ -9,33 +10,50 @@ import io.barnabas.coordination.znode.AclZNode;
 import org.jspecify.annotations.Nullable;
 
 /** Checks new ACLs, with Apache Kafka's error messages. */
-final class AclRules {
+public final class AclRules {
     private static final String REFUSED = "Failed to create ACL";
 
     private AclRules() {}
 
-    /** Returns null if the ACL can be created. */
+    /** Returns null if the ACL can be stored in ZooKeeper. */
     static @Nullable ApiException fault(AclBinding acl) {
-        String fault = text(acl);
-        return fault == null ? null : new ApiException(Errors.INVALID_REQUEST, fault);
+        ApiException general = faultForAnyAuthorizer(acl);
+        return general == null ? error(whyNotStorable(acl)) : general;
     }
 
-    private static @Nullable String text(AclBinding acl) {
+    /** Returns null if a third-party authorizer may get the ACL. Its principal can have any form. */
+    public static @Nullable ApiException faultForAnyAuthorizer(AclBinding acl) {
         ResourcePattern pattern = acl.pattern();
-        String name = pattern.name();
-        if (pattern.resourceType() == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {
-            return "The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME;
+        if (pattern.resourceType() == ResourceType.CLUSTER && !pattern.name().equals(ResourceType.CLUSTER_NAME)) {
+            return error("The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME);
         }
-        if (name.isEmpty()) {
-            return "Invalid empty resource name";
+        if (pattern.name().isEmpty()) {
+            return error("Invalid empty resource name");
         }
-        if (!AclZNode.RESOURCE_TYPES.contains(pattern.resourceType())
-                || !pattern.patternType().isSpecific()
-                || !acl.entry().isValid()) {
-            return REFUSED
-                    + ": it must name a resource, a principal like User:alice, an operation, and Allow or Deny, but it"
-                    + " is " + acl;
+        AccessControlEntry entry = acl.entry();
+        boolean isSpecific = AclZNode.RESOURCE_TYPES.contains(pattern.resourceType())
+                && pattern.patternType().isSpecific()
+                && new AccessControlEntry(
+                                AccessControlEntry.EVERYBODY, entry.host(), entry.operation(), entry.permissionType())
+                        .isValid();
+        return isSpecific ? null : error(incomplete(acl));
+    }
+
+    private static @Nullable ApiException error(@Nullable String text) {
+        return text == null ? null : new ApiException(Errors.INVALID_REQUEST, text);
+    }
+
+    private static String incomplete(AclBinding acl) {
+        return REFUSED
+                + ": it must name a resource, a principal like User:alice, an operation, and Allow or Deny, but it"
+                + " is " + acl;
+    }
+
+    private static @Nullable String whyNotStorable(AclBinding acl) {
+        if (!acl.entry().isValid()) {
+            return incomplete(acl);
         }
+        String name = acl.pattern().name();
         boolean storable = !name.equals(".")
                 && !name.equals("..")
                 && name.indexOf('/') < 0

@@ -58,7 +58,7 @@ class ControllerMetricsTest {
 
         // When
         controller.onBegin(BROKER_CHANGE, first);
-        assertEquals(2, value("KafkaController", "ControllerState"));
+        assertEquals((byte) 2, value("KafkaController", "ControllerState"));
         nowMs += 10;
         controller.onApplied(1);
         controller.onBegin(new ControllerEvent.BrokerFailure(Set.of(1)), controller.onQueued());
@@ -69,7 +69,7 @@ class ControllerMetricsTest {
         Timer elections = (Timer) metrics.get(name("ControllerStats", "LeaderElectionRateAndTimeMs"));
         assertEquals(1, elections.calls().count());
         assertEquals(40, elections.durations().distribution().mean(), 3);
-        assertEquals(0, value("KafkaController", "ControllerState"));
+        assertEquals((byte) 0, value("KafkaController", "ControllerState"));
         assertEquals(1, value("ControllerEventManager", "EventQueueSize"));
 
         // When the controller starts over
@@ -78,7 +78,7 @@ class ControllerMetricsTest {
 
         // Then
         assertEquals(1, elections.calls().count());
-        assertEquals(0, value("KafkaController", "ControllerState"));
+        assertEquals((byte) 0, value("KafkaController", "ControllerState"));
     }
 
     @Test

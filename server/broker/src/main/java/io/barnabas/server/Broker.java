@@ -10,6 +10,7 @@ import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
@@ -137,13 +138,28 @@ public final class Broker {
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
         this.features = new BrokerFeatures(brokerId, config, metadataCache, replicaManager, this::endPointOf, ports);
+        ClientQuotas limits = clientLimits();
+        this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
+        this.services = services(clusterId);
+        this.handlers = new RequestHandlers(
+                allHandlers(),
+                ports.authorizer(),
+                ports.observer(),
+                limits,
+                ports.plugins().host());
+    }
+
+    private ClientQuotas clientLimits() {
         ClientQuotas limits = new ClientQuotas(
                 windows(QuotaConfigs.QUOTA_WINDOW_NUM, QuotaConfigs.QUOTA_WINDOW_SIZE_SECONDS),
                 windows(QuotaConfigs.CONTROLLER_QUOTA_WINDOW_NUM, QuotaConfigs.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS),
-                ports.time());
-        this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
-        this.services = services(clusterId);
-        this.handlers = new RequestHandlers(allHandlers(), ports.authorizer(), ports.observer(), limits);
+                ports.time(),
+                ports.plugins().quotaCallback());
+        if (limits.hasCallback()) {
+            metadataCache.addListener(
+                    (image, delta) -> ports.plugins().quotaCallback().onMetadata(image));
+        }
+        return limits;
     }
 
     private void logControllerChanges() {
@@ -215,19 +231,25 @@ public final class Broker {
                         MetricName.of("kafka.server", "MetadataLoader", "CurrentControllerId"),
                         () -> metadataCache.image().controllerId());
         ClusterCoordination coordination = ports.coordination();
+        BrokerPlugins plugins = ports.plugins();
+        TopicAdmin topicAdmin = plugins.topicPolicy() == null
+                ? coordination.topicAdmin()
+                : new PolicyTopicAdmin(coordination.topicAdmin(), plugins.topicPolicy());
         return new ApiServices(
                 brokerId,
                 clusterId,
                 replicaManager,
                 metadataCache,
                 waits,
-                coordination.topicAdmin(),
-                new AutoTopicCreation(coordination.topicAdmin(), config),
+                topicAdmin,
+                new AutoTopicCreation(topicAdmin, config),
                 coordination.configStore(),
                 () -> controller,
                 dynamicConfig::current,
                 transactionVerifier,
-                ports.executors().conversions());
+                ports.executors().conversions(),
+                plugins.configPolicy(),
+                plugins.brokerConfigPolicy(dynamicConfig::current));
     }
 
     private List<RequestHandler<?>> allHandlers() {

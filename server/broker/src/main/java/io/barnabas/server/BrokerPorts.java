@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param authorizer decides what clients may do
  * @param observer sees every request
  * @param metrics the registry for the metrics of its components
+ * @param plugins third-party code that takes part in requests
  */
 public record BrokerPorts(
         ClusterCoordination coordination,
@@ -38,4 +39,5 @@ public record BrokerPorts(
         SchemaIds schemaIds,
         Authorizer authorizer,
         RequestObserver observer,
-        Metrics metrics) {}
+        Metrics metrics,
+        BrokerPlugins plugins) {}

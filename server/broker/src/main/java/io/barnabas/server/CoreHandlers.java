@@ -105,7 +105,13 @@ public final class CoreHandlers {
         ConfigStore store = services.configStore();
         MetadataCache metadata = services.metadataCache();
         ConfigAlteration alteration = new ConfigAlteration(
-                services.brokerId(), store, metadata, new BrokerSecrets(services.config()), services.conversions());
+                services.brokerId(),
+                store,
+                metadata,
+                new BrokerSecrets(services.config()),
+                services.conversions(),
+                services.topicConfigPolicy(),
+                services.brokerConfigPolicy());
         return List.of(
                 new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),

@@ -3,11 +3,13 @@ package io.barnabas.server;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.record.RecordLimits;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
@@ -16,6 +18,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
 import io.barnabas.server.network.outgoing.NettyBrokerLinks;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.replica.LogManagerLogs;
 import io.barnabas.server.replica.TieredTopics;
 import io.barnabas.server.replica.TopicOverrides;
@@ -28,6 +31,8 @@ import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.cleaner.LogCleaner;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -75,6 +80,7 @@ public final class KafkaServer {
     /** Null without authorizer.class.name. */
     private BrokerAuthorizer authorizer;
 
+    private PluginHost plugins;
     private NettyBrokerLinks links;
     private SocketServer socketServer;
 
@@ -131,10 +137,14 @@ public final class KafkaServer {
             id = "[KafkaServer id=" + brokerId + "] ";
             brokerConfigs = BrokerCoordination.withStoredOverrides(config, brokerId, coordination.configStore());
             config = brokerConfigs.effective();
+            plugins = new PluginHost(brokerId, clusterId, config, monitoring.metrics(), time);
+            monitoring.startReporters(plugins, brokerConfigs.fileConfig(), threads.scheduler());
             TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
             serve(brokerId, clusterId, overrides);
         } catch (CoordinationException e) {
             throw new StartupException(e.getMessage(), e);
+        } catch (ConfigException e) {
+            throw new StartupException(e.explanation(), e);
         } catch (SocketServerBindException e) {
             throw new StartupException(
                     e.getMessage() + ". Stop whatever has the port (netstat -tlnp shows it), or change 'listeners'.",
@@ -171,8 +181,8 @@ public final class KafkaServer {
     }
 
     private void serve(int brokerId, String clusterId, TopicOverrides overrides) {
-        BrokerListeners listeners =
-                new BrokerListeners(config, coordination, () -> broker.delegationTokens(), threads.scheduler(), time);
+        BrokerListeners listeners = new BrokerListeners(
+                config, coordination, () -> broker.delegationTokens(), plugins, threads.scheduler(), time);
         BrokerSecurity security = listeners.security();
         links = new NettyBrokerLinks(
                 brokerId,
@@ -180,6 +190,7 @@ public final class KafkaServer {
                 coordination::suspect,
                 time,
                 endPoint -> security.link(endPoint.listenerName()));
+        BrokerPlugins loaded = BrokerPlugins.load(plugins);
         broker = new Broker(
                 brokerId,
                 clusterId,
@@ -193,9 +204,10 @@ public final class KafkaServer {
                         Uuid::randomUuid,
                         () -> ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE),
                         SchemaRegistry.of(config),
-                        authorizer(),
+                        loaded.authorizer() == null ? authorizer() : loaded.authorizer(),
                         monitoring.observer(config, time),
-                        monitoring.metrics()));
+                        monitoring.metrics(),
+                        loaded));
         links.followAddresses(broker::endPointOf);
         socketServer =
                 new SocketServer(Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), time);
@@ -204,17 +216,22 @@ public final class KafkaServer {
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
+        broker.dynamicConfig().addListener(configs -> plugins.reconfigure(configs.effective()));
         listeners.follow(broker.dynamicConfig(), socketServer);
         BrokerCoordination.await(
                 "the client quotas",
                 broker.loadClientQuotas(),
                 config.zooKeeper().connectionTimeoutMs());
-        register(brokerId);
+        ifMade(loaded.quotaCallback(), callback -> plugins.awaitStart(callback.delivered()));
+        List<EndPoint> endPoints = Listeners.advertised(config, socketServer::boundPort);
+        Map<String, CompletableFuture<?>> ready = broker.handlers().authorizer().start(endPoints);
+        register(brokerId, endPoints);
         broker.start();
         overrides.forEach(broker::onTopicConfig);
         started = broker;
         broker.features().awaitLoaded(config.zooKeeper().connectionTimeoutMs());
-        socketServer.enableRequestProcessing();
+        socketServer.enableRequestProcessing(ready);
+        ready.values().forEach(plugins::awaitStart);
         monitoring.start(view(brokerId, clusterId, security), clusterId, socketServer, threads.scheduler());
     }
 
@@ -256,10 +273,10 @@ public final class KafkaServer {
         }
     }
 
-    private void register(int brokerId) {
+    private void register(int brokerId, List<EndPoint> endPoints) {
         BrokerRegistration registration = new BrokerRegistration(
                 brokerId,
-                Listeners.advertised(config, socketServer::boundPort),
+                endPoints,
                 config.rack(),
                 Integer.getInteger("com.sun.management.jmxremote.port", -1),
                 time.milliseconds(),
@@ -333,6 +350,7 @@ public final class KafkaServer {
                                 () -> ifMade(broker, made -> made.features().stop())),
                         new Step("controller connection", () -> ifMade(broker, Broker::stopAsking)),
                         new Step("links to brokers", () -> ifMade(links, NettyBrokerLinks::close)),
+                        new Step("plugins", () -> ifMade(plugins, PluginHost::close)),
                         new Step("background threads", threads::stop),
                         new Step("metrics", monitoring::close),
                         new Step("log cleaner", () -> ifMade(cleaner, LogCleaner::close)),

@@ -62,14 +62,15 @@ class BrokerListenersTest {
                     name -> Executors.newSingleThreadScheduledExecutor()),
             new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
     private final BrokerListeners listeners =
-            new BrokerListeners(CONFIG, coordination, () -> null, threads, Time.SYSTEM);
+            new BrokerListeners(CONFIG, coordination, () -> null, null, threads, Time.SYSTEM);
     private final SocketServer server = new SocketServer(
             Listeners.socketServerConfig(1, CONFIG, listeners.security()),
             new RequestHandlers(
                     List.of(),
                     Authorizer.ALLOW_ALL,
                     RequestObserver.NONE,
-                    new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM)),
+                    new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
+                    null),
             Time.SYSTEM);
 
     @BeforeEach

@@ -23,14 +23,14 @@ class ServerMetricsTest {
     @Test
     void shouldShowWhatTheBrokerDoes() {
         // Given
+        assertEquals((byte) 1, value("BrokerState"));
         server.register(1, "a-cluster", 1_000, partitions -> {});
-        assertEquals(3, value("BrokerState"));
 
         // When
         server.setState(ServerMetrics.State.SHUTTING_DOWN);
 
         // Then
-        assertEquals(7, value("BrokerState"));
+        assertEquals((byte) 7, value("BrokerState"));
         assertEquals("a-cluster", value("ClusterId"));
     }
 

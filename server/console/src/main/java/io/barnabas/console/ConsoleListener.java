@@ -4,6 +4,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.console.access.Access;
 import io.barnabas.console.access.ListenerChoice;
 import io.barnabas.console.access.PasswordLogins;
+import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
 import io.barnabas.console.cluster.BrokerClient;
@@ -37,8 +38,8 @@ import io.barnabas.server.BrokerView;
 import io.barnabas.server.HttpListener;
 import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.network.PeerLogger;
-import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,7 +75,7 @@ public final class ConsoleListener implements HttpListener {
                 ? closeLater(
                         new PasswordLogins(security, new PeerLogger(broker.brokerId(), broker.time()), broker.time()))
                 : null;
-        Access access = new Access(listener, broker.broker().handlers().authorizer(), logins);
+        Access access = new Access(listener, authorizer(broker), logins);
         BrokerClient brokers = closeLater(new BrokerClient(broker.broker()));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
@@ -137,8 +138,7 @@ public final class ConsoleListener implements HttpListener {
         SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
         pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
-        Authorizer authorizer = broker.broker().handlers().authorizer();
-        pages.putAll(new SettingsPages(brokers, metadata, authorizer, broker.brokerId(), templates).pages());
+        pages.putAll(new SettingsPages(brokers, metadata, authorizer(broker), broker.brokerId(), templates).pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(GroupPage.PATH, new GroupPage(groups, offsets, actions, broker.brokerId(), templates));
         pages.put(
@@ -156,6 +156,13 @@ public final class ConsoleListener implements HttpListener {
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
         pages.forEach((path, page) -> sites.put(path, threads.site(page)));
+    }
+
+    private static PooledAuthorizer authorizer(BrokerView broker) {
+        RequestHandlers handlers = broker.broker().handlers();
+        return new PooledAuthorizer(
+                handlers.authorizer(),
+                handlers.authorizer().mayBlock() ? handlers.plugins().pool("http-requests") : null);
     }
 
     private <T extends AutoCloseable> T closeLater(T part) {

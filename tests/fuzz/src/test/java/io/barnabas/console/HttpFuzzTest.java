@@ -8,6 +8,7 @@ import io.barnabas.common.Time;
 import io.barnabas.console.access.Access;
 import io.barnabas.console.access.ListenerChoice;
 import io.barnabas.console.access.PasswordLogins;
+import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.HttpLimits;
 import io.barnabas.http.HttpServer;
@@ -60,7 +61,7 @@ class HttpFuzzTest {
                 new HttpListenerConfig("localhost", 0, "SASL"),
                 KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")).listeners(),
                 () -> Map.of("SASL", security));
-        Access access = new Access(listener, Authorizer.ALLOW_ALL, logins);
+        Access access = new Access(listener, new PooledAuthorizer(Authorizer.ALLOW_ALL, null), logins);
         Site withLogin = (request, reply) -> {
             CompletableFuture<Response> refusal = new CompletableFuture<>();
             access.checkDescribe(

@@ -12,8 +12,10 @@ import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.server.security.AclAdmin;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -51,6 +53,16 @@ class AccessControlTest {
     private static boolean mayWrite(SimBroker broker) {
         AuthorizableRequest request = new AuthorizableRequest() {
             @Override
+            public String listenerName() {
+                return "PLAINTEXT";
+            }
+
+            @Override
+            public SecurityProtocol securityProtocol() {
+                return SecurityProtocol.PLAINTEXT;
+            }
+
+            @Override
             public ApiKeys apiKey() {
                 return ApiKeys.PRODUCE;
             }
@@ -70,7 +82,9 @@ class AccessControlTest {
     }
 
     private static CompletableFuture<?> allow(SimBroker broker, boolean allowed) {
-        AclStore store = broker.broker().handlers().authorizer().aclStore().orElseThrow();
+        AclStore store = ((AclAdmin.Stored)
+                        broker.broker().handlers().authorizer().acls().orElseThrow())
+                .store();
         return allowed ? store.create(List.of(MAY_WRITE)).get(0) : store.delete(List.of(AclBindingFilter.ANY));
     }
 

@@ -136,9 +136,9 @@ class ClientQuotasTest {
         List<Double> limits = new ArrayList<>();
         for (String user : List.of("alice", "bob")) {
             for (String clientId : List.of("app", "tool")) {
-                limits.add(quotas.produce().burst(user, clientId));
-                limits.add(quotas.fetch().burst(user, clientId));
-                limits.add(quotas.requestTime().burst(user, clientId));
+                limits.add(quotas.produce().of(user, clientId).burst());
+                limits.add(quotas.fetch().of(user, clientId).burst());
+                limits.add(quotas.requestTime().of(user, clientId).burst());
             }
         }
         return limits;
@@ -292,7 +292,7 @@ class ClientQuotasTest {
                     ResourcePattern.literal(type, "*"),
                     new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.ALLOW)));
         }
-        brokers.get(0).broker().handlers().authorizer().aclStore().orElseThrow().create(bindings);
+        brokers.get(0).broker().handlers().authorizer().acls().orElseThrow().create(null, bindings);
     }
 
     private void setRate(SimBroker through, int bytesPerSecond) {

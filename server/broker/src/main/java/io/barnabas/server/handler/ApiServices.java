@@ -30,6 +30,8 @@ import java.util.function.Supplier;
  * @param transactionVerifier asks coordinators about transactions
  * @param conversions does what may take long: it rewrites records for old consumers, looks up host names and encrypts
  *     secrets
+ * @param topicConfigPolicy may veto changes of the settings of topics; null if there is none
+ * @param brokerConfigPolicy the same for brokers
  */
 public record ApiServices(
         int brokerId,
@@ -43,7 +45,9 @@ public record ApiServices(
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,
         TransactionVerifier transactionVerifier,
-        Executor conversions) {
+        Executor conversions,
+        ConfigPolicy topicConfigPolicy,
+        ConfigPolicy brokerConfigPolicy) {
     /** Whether this broker is the active controller now. */
     public boolean isController() {
         Controller current = controller.get();

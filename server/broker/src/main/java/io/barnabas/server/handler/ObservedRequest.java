@@ -37,6 +37,16 @@ public interface ObservedRequest {
     /** How long the client's next request has to wait because of a quota, milliseconds. */
     int throttleMs();
 
+    /** The time in an authorizer or a quota callback. It is a part of the processing or of the waiting. */
+    default long pluginNs() {
+        return 0;
+    }
+
+    /** The class that took most of {@link #pluginNs}, or null. */
+    default String plugin() {
+        return null;
+    }
+
     /** All phases. The throttle time is not one of them. */
     default long totalNs() {
         return queuedNs() + processingNs() + waitingNs() + responseQueuedNs() + sendingNs();

@@ -3,7 +3,6 @@ package io.barnabas.server.handler;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
@@ -26,14 +25,14 @@ public interface RequestContext extends AuthorizableRequest {
     /** The client's name for itself; empty when it gave none (null on the wire). */
     String clientId();
 
-    /** The listener the connection came in by, for example {@code PLAINTEXT}. */
-    String listenerName();
-
-    /** How the connection is protected. */
-    SecurityProtocol securityProtocol();
-
     /** Decides for {@link #authorize} and the methods after it. */
     Authorizer authorizer();
+
+    /**
+     * Continues on a thread that may ask the authorizer: at once, unless that is a plugin. Only {@link RequestHandler#handle} and
+     * such work may ask it. The work ends the request, now or later. If it throws, the request fails.
+     */
+    void authorizing(Runnable work);
 
     /** Whether the client may do this. The authorizer logs a denial. */
     default boolean authorize(AclOperation operation, ResourceType resourceType, String resourceName) {

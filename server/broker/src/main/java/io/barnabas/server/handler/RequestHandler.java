@@ -7,7 +7,8 @@ import io.barnabas.common.protocol.Errors;
 /**
  * Serves one Kafka API. ApiVersions advertises its range of versions, and the dispatcher accepts only those.
  *
- * <p>{@link #handle} runs on a network thread and must not block. It ends, at once or later and from any thread, in
+ * <p>{@link #handle} runs on a network thread, or on a plugin's thread instead, and must not block. It asks the authorizer before it
+ * changes anything, because a plugin that fails ends it with an exception. It ends, at once or later and from any thread, in
  * exactly one call of {@link RequestContext#respond}, {@link RequestContext#noResponse} or {@link RequestContext#fail}.
  * An exception thrown out of it counts as {@code fail}.
  *

@@ -3,6 +3,7 @@ package io.barnabas.server.handler;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
 import io.barnabas.server.security.Authorizer;
@@ -21,11 +22,17 @@ public final class RequestHandlers {
     private final Authorizer authorizer;
     private final RequestObserver observer;
     private final ClientQuotas quotas;
+    private final PluginHost plugins;
 
     /** As the other constructor, without quotas. */
     public RequestHandlers(
             List<? extends RequestHandler<?>> handlers, Authorizer authorizer, RequestObserver observer) {
-        this(handlers, authorizer, observer, new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM));
+        this(
+                handlers,
+                authorizer,
+                observer,
+                new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
+                null);
     }
 
     /**
@@ -35,6 +42,7 @@ public final class RequestHandlers {
      * @param authorizer decides what clients may do
      * @param observer sees every request
      * @param quotas limit the clients of all requests and connections
+     * @param plugins has the threads for an authorizer or a quota callback that may block; can be null without them
      * @throws IllegalArgumentException if two handlers serve one API, or if a range of versions is empty or wider than
      *     the protocol
      */
@@ -42,10 +50,12 @@ public final class RequestHandlers {
             List<? extends RequestHandler<?>> handlers,
             Authorizer authorizer,
             RequestObserver observer,
-            ClientQuotas quotas) {
+            ClientQuotas quotas,
+            PluginHost plugins) {
         this.authorizer = authorizer;
         this.observer = observer;
         this.quotas = quotas;
+        this.plugins = plugins;
         List<RequestHandler<?>> sorted = new ArrayList<>(handlers);
         sorted.add(new ApiVersionsHandler(handlers));
         sorted.sort(Comparator.comparingInt(handler -> handler.apiKey().id));
@@ -85,6 +95,11 @@ public final class RequestHandlers {
     /** Limit the clients of these APIs. */
     public ClientQuotas quotas() {
         return quotas;
+    }
+
+    /** Has the threads on which the authorizer and the quota callback may block. */
+    public PluginHost plugins() {
+        return plugins;
     }
 
     /** All handlers, by API key. */

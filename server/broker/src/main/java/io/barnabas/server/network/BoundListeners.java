@@ -7,7 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -66,9 +68,12 @@ final class BoundListeners {
     }
 
     /** Begins to accept connections, also on listeners that are opened later. */
-    synchronized void accept() {
+    synchronized void accept(Map<String, CompletableFuture<?>> ready) {
         accepting = true;
-        listeners.forEach(BoundListeners::startAccepting);
+        CompletableFuture<?> all = CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new));
+        for (BoundListener listener : listeners) {
+            ready.getOrDefault(listener.endpoint().listenerName(), all).thenRun(() -> startAccepting(listener));
+        }
     }
 
     private static void startAccepting(BoundListener listener) {

@@ -6,6 +6,7 @@ import io.barnabas.common.network.InvalidFrameException;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
+import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +78,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     /** Null unless the client has exceeded a quota. */
     private MutedConnections.Mute mute;
 
+    /** Null without a quota callback. */
+    private CallbackAccounts callbackAccounts;
+
     Connection(ConnectionServices services, Channel channel, ListenerEndpoint listener, int index) {
         this.services = services;
         this.channel = channel;
@@ -97,6 +102,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         watch.begin(lastReadNs);
         metrics.onOpened();
         services.sweeperOf(channel.eventLoop()).add(this);
+        gate.onOpened();
         ctx.fireChannelActive();
     }
 
@@ -194,24 +200,46 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         maybeFlush();
     }
 
-    /** A request is about to be handled. */
+    /** A request is about to be handled on the event loop. */
     void onBegun(InFlightRequest request) {
-        orderer.add(request);
-        metrics.onReceived();
-        receiveAllocator.onRequest();
-        request.begin(services.handlers(), services.time());
-        if (!request.handler().pipelined(request.request()) || request.isDelaying()) {
-            exclusive = request;
+        add(request);
+        ClientQuotas quotas = services.handlers().quotas();
+        request.beginUsage(
+                quotas,
+                callbackAccounts == null ? request.storedAccounts(quotas) : callbackAccounts.known(request),
+                services.time());
+        exclusive = holdsBackNext(request) ? request : null;
+    }
+
+    /** A request waits for a plugin's thread. The next one waits at least until its handler has returned. */
+    void onBegunElsewhere(InFlightRequest request) {
+        add(request);
+        exclusive = request;
+    }
+
+    /** The handler has returned on a plugin's thread. */
+    void onHandledElsewhere(InFlightRequest request) {
+        request.onHandled();
+        if (!request.isEnded() && !holdsBackNext(request)) {
+            exclusive = null;
+            resumeRequests();
         }
     }
 
-    /** The handler threw: the client gets an error, unless it has its answer already. */
-    void onHandlerFailure(InFlightRequest request, Throwable failure) {
-        if (request.isEnded()) {
-            LOG.error("The handler of {} failed after it had responded", request.describe(), failure);
-        } else {
-            request.fail(failure);
-        }
+    private void add(InFlightRequest request) {
+        orderer.add(request);
+        metrics.onReceived();
+        receiveAllocator.onRequest();
+        timer.begin(request);
+    }
+
+    private static boolean holdsBackNext(InFlightRequest request) {
+        return !request.handler().pipelined(request.request()) || request.isDelaying();
+    }
+
+    CallbackAccounts callbackAccounts(Supplier<CallbackAccounts> first) {
+        callbackAccounts = callbackAccounts == null ? first.get() : callbackAccounts;
+        return callbackAccounts;
     }
 
     /** A request has ended. Sends all responses that are next in order. */

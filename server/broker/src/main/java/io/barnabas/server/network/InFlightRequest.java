@@ -12,8 +12,9 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
-import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestQuota;
+import io.barnabas.server.quota.ClientAccounts;
+import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.request.RequestUsage;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  * The frame and the memory reserved for it go back at {@link #releaseRequest} or when the request is completed.
  */
-final class InFlightRequest extends TimedRequest implements RequestContext, Runnable {
+final class InFlightRequest extends TimedRequest implements RequestContext, Runnable, PluginRequest.Owner {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaApis");
     private static final int OPEN = 0;
     private static final int ENDED = 1;
@@ -64,6 +65,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private boolean completed;
     /** Null while no client has a quota. */
     private RequestUsage usage;
+
+    /** Null unless the request waits for plugins. */
+    private PluginRequest plugins;
 
     InFlightRequest(
             Connection connection,
@@ -124,12 +128,77 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return completed;
     }
 
-    /** The request is about to be handled. */
-    void begin(RequestHandlers handlers, Time time) {
-        connection.timer().begin(this);
+    /** The client's quotas under the stored limits, or null if there are none. */
+    ClientAccounts storedAccounts(ClientQuotas quotas) {
         // Until a client has logged in, it is not known whose quotas apply.
-        if (connection.gate().isPrincipalKnown()) {
-            usage = RequestUsage.begin(handlers.quotas(), this, request, time);
+        return quotas.isActive() && connection.gate().isPrincipalKnown()
+                ? quotas.accountsOf(principal(), clientId())
+                : null;
+    }
+
+    /** The request is about to be handled on this thread. It counts against the accounts, unless they are null. */
+    void beginUsage(ClientQuotas quotas, ClientAccounts accounts, Time time) {
+        if (accounts != null) {
+            usage = new RequestUsage(quotas, accounts, this, request, time);
+        }
+    }
+
+    /** From now on the request's steps run on the threads of plugins. */
+    PluginRequest usePlugins() {
+        plugins = new PluginRequest(connection.eventLoop(), this);
+        return plugins;
+    }
+
+    @Override
+    public void authorizing(Runnable work) {
+        if (authorizer().mayBlock()) {
+            plugins.submit(work);
+            return;
+        }
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            onStepFailure(e);
+        }
+    }
+
+    @Override
+    public void onStepFailure(Throwable failure) {
+        if (isEnded()) {
+            LOG.error("The handler of {} failed after it had responded", describe(), failure);
+        } else {
+            fail(failure);
+        }
+    }
+
+    @Override
+    public void abort(String reason) {
+        try {
+            connection.eventLoop().execute(() -> connection.closeFor(describe() + " is not executed. " + reason));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("{} failed at shutdown: {}", describe(), reason);
+        }
+    }
+
+    @Override
+    public boolean isWanted() {
+        // A producer with acks=0 leaves without waiting.
+        return isConnected() || apiKey() == ApiKeys.PRODUCE;
+    }
+
+    @Override
+    public boolean isMemoryWanted() {
+        return reservedBytes > 0 && connection.memory().isWanted();
+    }
+
+    @Override
+    public void abandon() {
+        if (!isEnded()) {
+            if (plugin() == null) {
+                // It has never got a thread.
+                onDequeued();
+            }
+            end(null, null);
         }
     }
 
@@ -283,7 +352,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     @Override
     public Executor executor() {
-        return connection.eventLoop();
+        return plugins == null ? connection.eventLoop() : plugins;
     }
 
     @Override
@@ -318,14 +387,19 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
 
     @Override
     public void releaseRequest() {
+        if (releaseFrame() && hasBegun() && !isEnded()) {
+            onProcessed();
+        }
+    }
+
+    /** Returns whether the frame was still held. */
+    boolean releaseFrame() {
         ByteBuf held = FRAME.getAndSet(this, null);
         if (held != null) {
             held.release();
-            if (hasBegun() && !isEnded()) {
-                onProcessed();
-            }
         }
         releaseReserved();
+        return held != null;
     }
 
     @Override
@@ -387,12 +461,12 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         response = message;
         closeReason = reason;
         onAnswered();
-        if (connection.eventLoop().inEventLoop()) {
+        if (plugins == null && connection.eventLoop().inEventLoop()) {
             connection.onEnded(this);
             return;
         }
         try {
-            connection.eventLoop().execute(this);
+            executor().execute(this);
         } catch (RejectedExecutionException e) {
             // The socket server is shut down, so there is no connection for the response.
             LOG.debug("Response to {} dropped at shutdown", describe());

@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ApiMessages;
@@ -9,6 +10,9 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.RequestHeader;
+import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.security.AuthorizableRequest;
@@ -19,7 +23,7 @@ import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
 
 /**
- * Reads a frame in place and calls the handler of its API, on the network thread. Stateless; shared by all connections.
+ * Reads a frame in place and calls the handler of its API, on the network thread unless a plugin takes part. Stateless; shared by all connections.
  *
  * <p>As in Apache Kafka, a request that cannot be parsed, or whose API or version is not served, closes its connection. Its
  * sender could not parse a response either. The exception is ApiVersions, which clients use to find the served versions. An
@@ -32,8 +36,14 @@ final class RequestDispatcher {
 
     private final RequestHandlers handlers;
 
-    RequestDispatcher(RequestHandlers handlers) {
+    /** Null unless requests wait for plugins. */
+    private final PluginDispatcher plugins;
+
+    RequestDispatcher(RequestHandlers handlers, Time time) {
         this.handlers = handlers;
+        this.plugins = handlers.authorizer().mayBlock() || handlers.quotas().hasCallback()
+                ? new PluginDispatcher(handlers, time)
+                : null;
     }
 
     /**
@@ -43,12 +53,13 @@ final class RequestDispatcher {
      */
     void check(Connection connection, ByteBuf head, int frameBytes) {
         RequestHandler<ApiMessage> handler = handlerOf(head);
-        boolean unauthorized = lacksClusterAction(connection, handler.apiKey());
-        int maxBytes = maxBytes(handler, unauthorized);
-        if (frameBytes > maxBytes) {
-            throw new InvalidRequestException(handler.apiKey().name + " request of " + frameBytes
-                    + " bytes is larger than the " + maxBytes + " bytes allowed for this API"
-                    + (unauthorized ? " without the permission ClusterAction" : ""));
+        // A plugin cannot be asked here. Such a frame is no larger than a Produce request, and is checked before it is
+        // read.
+        if (!isReadLater(handler, frameBytes)) {
+            throwIfTooLarge(
+                    handler,
+                    frameBytes,
+                    mayExceedLimits(handler, frameBytes) && lacksClusterAction(connection, handler.apiKey()));
         }
         if (isServed(handler, head.getShort(head.readerIndex() + VERSION_INDEX))) {
             RequestHeader.read(new MessageReader(head));
@@ -76,6 +87,9 @@ final class RequestDispatcher {
         if (reservedBytes > 0) {
             request.reserved(reservedBytes, lease);
         }
+        if (plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
+            return;
+        }
         if (!request.handler().keepsRequestBuffer()) {
             request.releaseRequest();
         }
@@ -83,7 +97,7 @@ final class RequestDispatcher {
             connection.onBegun(request);
             request.handler().handle(request, request.request());
         } catch (RuntimeException | Error e) {
-            connection.onHandlerFailure(request, e);
+            request.onStepFailure(e);
             Failures.triage(e);
         }
         request.onHandled();
@@ -97,26 +111,64 @@ final class RequestDispatcher {
         if (!isServed(handler, frame.getShort(frame.readerIndex() + VERSION_INDEX))) {
             return unsupportedApiVersions(connection, handler, frame);
         }
-        boolean unauthorized = lacksClusterAction(connection, handler.apiKey());
-        if (frame.readableBytes() > maxBytes(handler, unauthorized)) {
-            check(connection, frame, frame.readableBytes());
-        }
         int bytes = frame.readableBytes();
+        ApiMessage message = ApiMessages.newRequest(handler.apiKey());
+        if (isReadLater(handler, bytes)) {
+            MessageReader reader = new MessageReader(frame.duplicate());
+            RequestHeader header = RequestHeader.read(reader);
+            return new InFlightRequest(connection, handler, header, message, frame, bytes, reader.remaining());
+        }
+        boolean unauthorized = mayExceedLimits(handler, bytes) && lacksClusterAction(connection, handler.apiKey());
+        MessageReader reader = reader(handler, frame, unauthorized);
+        RequestHeader header = RequestHeader.read(reader);
+        int bodyBytes = reader.remaining();
+        message.read(reader, header.apiVersion());
+        return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes);
+    }
+
+    /** Returns the work that reads the request on a plugin's thread, or null if it is read. */
+    private Runnable unreadBody(InFlightRequest request, ByteBuf frame) {
+        if (!isReadLater(request.handler(), request.requestBytes())) {
+            return null;
+        }
+        return () -> {
+            boolean unauthorized = !Permissions.isClusterAllowed(request, AclOperation.CLUSTER_ACTION);
+            try {
+                MessageReader reader = reader(request.handler(), frame, unauthorized);
+                request.request().read(reader, RequestHeader.read(reader).apiVersion());
+            } catch (InvalidRequestException | SchemaException e) {
+                request.closeConnection("INVALID_REQUEST: " + e.getMessage());
+            }
+        };
+    }
+
+    private boolean isReadLater(RequestHandler<ApiMessage> handler, int frameBytes) {
+        return mayExceedLimits(handler, frameBytes) && handlers.authorizer().mayBlock();
+    }
+
+    /** Whether the request may need the higher limits of brokers. An element has at least one byte. */
+    private static boolean mayExceedLimits(RequestHandler<ApiMessage> handler, int frameBytes) {
+        return handler.apiKey().clusterAction && frameBytes > RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS;
+    }
+
+    private static MessageReader reader(RequestHandler<ApiMessage> handler, ByteBuf frame, boolean unauthorized) {
+        throwIfTooLarge(handler, frame.readableBytes(), unauthorized);
         int maxElements = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS : handler.maxRequestElements();
         MessageReader reader = new MessageReader(frame, maxElements);
         if (!handler.apiKey().clusterAction) {
             // A Produce may be larger only because of its records.
             reader.limitText(RequestHandler.DEFAULT_MAX_REQUEST_BYTES);
         }
-        RequestHeader header = RequestHeader.read(reader);
-        int bodyBytes = reader.remaining();
-        ApiMessage message = ApiMessages.newRequest(handler.apiKey());
-        message.read(reader, header.apiVersion());
-        return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes);
+        return reader;
     }
 
-    private static int maxBytes(RequestHandler<ApiMessage> handler, boolean unauthorized) {
-        return unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_BYTES : handler.maxRequestBytes();
+    private static void throwIfTooLarge(RequestHandler<ApiMessage> handler, int frameBytes, boolean unauthorized) {
+        int maxBytes = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_BYTES : handler.maxRequestBytes();
+        if (frameBytes > maxBytes) {
+            throw new InvalidRequestException(handler.apiKey().name + " request of " + frameBytes
+                    + " bytes is larger than the " + maxBytes + " bytes allowed for this API"
+                    + (unauthorized ? " without the permission ClusterAction" : ""));
+        }
     }
 
     /** Whether the API is for brokers and the sender is not one. This only selects the limits: the handler logs the denial. */
@@ -124,13 +176,23 @@ final class RequestDispatcher {
         if (!api.clusterAction) {
             return false;
         }
-        UnreadRequest request = new UnreadRequest(api, connection.gate().principal(), connection.clientAddress());
+        UnreadRequest request = new UnreadRequest(
+                api,
+                connection.gate().principal(),
+                connection.clientAddress(),
+                connection.listenerName(),
+                connection.securityProtocol());
         Authorizer authorizer = connection.authorizer();
         return !authorizer.authorize(
                 request, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.HIDDEN);
     }
 
-    private record UnreadRequest(ApiKeys apiKey, KafkaPrincipal principal, InetAddress clientAddress)
+    private record UnreadRequest(
+            ApiKeys apiKey,
+            KafkaPrincipal principal,
+            InetAddress clientAddress,
+            String listenerName,
+            SecurityProtocol securityProtocol)
             implements AuthorizableRequest {}
 
     /** Handles ApiVersions of an unknown version. Only API key, version and correlation id can be read from its header. */

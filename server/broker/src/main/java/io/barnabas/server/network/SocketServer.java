@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -77,7 +78,7 @@ public final class SocketServer implements AutoCloseable {
         this.services = new ConnectionServices(
                 config,
                 handlers,
-                new RequestDispatcher(handlers),
+                new RequestDispatcher(handlers, time),
                 new ResponseEncoder(),
                 memory,
                 new NetworkMetrics(networkThreads, idleTime, memory),
@@ -131,8 +132,13 @@ public final class SocketServer implements AutoCloseable {
 
     /** Begins to accept connections. */
     public void enableRequestProcessing() {
+        enableRequestProcessing(Map.of());
+    }
+
+    /** @param ready by the names of listeners: they accept connections only when this has succeeded. The others wait for all */
+    public void enableRequestProcessing(Map<String, CompletableFuture<?>> ready) {
         LOG.info("{} Enabling request processing.", logPrefix);
-        listeners.accept();
+        listeners.accept(ready);
     }
 
     /**

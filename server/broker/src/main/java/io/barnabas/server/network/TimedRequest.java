@@ -22,6 +22,8 @@ abstract class TimedRequest implements ObservedRequest {
     private long sentNs;
     private int responseBytes;
     private int throttleMs;
+    private long pluginNs;
+    private String plugin;
 
     /** The request is about to be handled. */
     final void onBegin(Time clock, long readyNs, long nowNs) {
@@ -29,6 +31,29 @@ abstract class TimedRequest implements ObservedRequest {
         queuedNs = nowNs - readyNs;
         beginNs = nowNs;
         processedNs = nowNs;
+    }
+
+    /** The request has got a thread of its plugins. Until now it was queued. */
+    final void onDequeued() {
+        long nowNs = time.nanoseconds();
+        onBegin(time, beginNs - queuedNs, nowNs);
+    }
+
+    public final void onPluginTime(String className, long durationNs) {
+        if (durationNs > pluginNs) {
+            plugin = className;
+        }
+        pluginNs += durationNs;
+    }
+
+    @Override
+    public final long pluginNs() {
+        return pluginNs;
+    }
+
+    @Override
+    public final String plugin() {
+        return plugin;
     }
 
     /** Whether a handler has got the request. */

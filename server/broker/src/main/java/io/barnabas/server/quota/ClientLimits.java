@@ -1,6 +1,7 @@
 package io.barnabas.server.quota;
 
 import io.barnabas.common.ClientText;
+import io.barnabas.server.quota.QuotaCallback.TaggedLimit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -25,8 +26,13 @@ final class ClientLimits {
      *
      * @param user empty for all users
      * @param clientId empty for all client ids, null for those that are too many to be told apart
+     * @param tags null unless a callback has named the clients. The other two are empty then
      */
-    record Client(String user, String clientId) {}
+    record Client(String user, String clientId, Map<String, String> tags) {
+        Client(String user, String clientId) {
+            this(user, clientId, null);
+        }
+    }
 
     /** The limit that applies to a client, and the clients that share it. */
     record Limit(double perSecond, Client sharedBy) {}
@@ -76,6 +82,9 @@ final class ClientLimits {
     private final Group withoutUser = new Group();
     private volatile boolean empty = true;
 
+    /** The last answers of a callback. Only metrics read them. */
+    private final Map<Client, Limit> tagged = new ConcurrentHashMap<>();
+
     /** Whether no client has a limit. */
     boolean isEmpty() {
         return empty;
@@ -83,14 +92,34 @@ final class ClientLimits {
 
     /** The limit of a client, or null if it has none. */
     Limit find(String user, String clientId) {
+        if (empty) {
+            return null;
+        }
         Group own = ofUsers.get(user);
         Limit limit = own == null ? null : own.find(user, clientId);
         limit = limit == null ? ofDefaultUser.find(user, clientId) : limit;
         return limit == null ? withoutUser.find("", clientId) : limit;
     }
 
+    /** The limit that a callback has given. Null stays null. */
+    Limit of(TaggedLimit answer) {
+        if (answer == null) {
+            return null;
+        }
+        Limit limit = new Limit(answer.perSecond(), new Client("", "", answer.tags()));
+        if (tagged.size() >= TrackedUsage.MAX_KEYS) {
+            // Clients that are still there return with their next request.
+            tagged.clear();
+        }
+        tagged.put(limit.sharedBy(), limit);
+        return limit;
+    }
+
     /** The limit that these clients share, or null if there is none. */
     Limit findShared(Client clients) {
+        if (clients.tags() != null) {
+            return tagged.get(clients);
+        }
         if (clients.clientId() == null) {
             return null;
         }

@@ -3,6 +3,7 @@ package io.barnabas.server.quota;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.security.KafkaPrincipal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class ClientQuotas {
     private final Meter exemptTimeNs = new Meter("time", TimeUnit.NANOSECONDS);
     private final MutationQuota mutations;
     private final ConnectionRateQuota connections;
+    private final QuotaCallback callback;
     private volatile boolean active;
 
     /**
@@ -28,6 +30,12 @@ public final class ClientQuotas {
      * @param mutationWindows for changes of topics
      */
     public ClientQuotas(QuotaWindows windows, QuotaWindows mutationWindows, Time time) {
+        this(windows, mutationWindows, time, null);
+    }
+
+    /** @param callback gets the stored limits of users and client ids, and decides instead of them; null for none */
+    public ClientQuotas(QuotaWindows windows, QuotaWindows mutationWindows, Time time, QuotaCallback callback) {
+        this.callback = callback;
         LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
         this.produce = new RateQuota(windows, Delay.UNBOUNDED, clockMs);
         this.fetch = new RateQuota(windows, Delay.UNBOUNDED, clockMs);
@@ -36,7 +44,28 @@ public final class ClientQuotas {
         this.connections = new ConnectionRateQuota(windows, clockMs);
     }
 
-    /** Whether any user or client id has a limit. Requests need not be measured otherwise. */
+    public boolean hasCallback() {
+        return callback != null;
+    }
+
+    /** The quotas of a client. With a callback, call it on a plugin's thread. */
+    public ClientAccounts accountsOf(KafkaPrincipal principal, String clientId) {
+        if (callback != null) {
+            return new ClientAccounts(
+                    produce.ofCallback(callback.limitOf(QuotaKey.PRODUCER_BYTE_RATE, principal, clientId)),
+                    fetch.ofCallback(callback.limitOf(QuotaKey.CONSUMER_BYTE_RATE, principal, clientId)),
+                    requestTime.ofCallback(callback.limitOf(QuotaKey.REQUEST_PERCENTAGE, principal, clientId)),
+                    mutations.ofCallback(callback.limitOf(QuotaKey.CONTROLLER_MUTATION_RATE, principal, clientId)));
+        }
+        String user = principal.name();
+        return new ClientAccounts(
+                produce.of(user, clientId),
+                fetch.of(user, clientId),
+                requestTime.of(user, clientId),
+                mutations.of(user, clientId));
+    }
+
+    /** Whether a stored limit applies to any user or client id. */
     public boolean isActive() {
         return active;
     }
@@ -83,6 +112,14 @@ public final class ClientQuotas {
         }
         if (entity.has(QuotaEntity.IP)) {
             updateIp(entity, QuotaKey.CONNECTION_CREATION_RATE.valueOf(stored, configs));
+            return;
+        }
+        if (callback != null) {
+            for (QuotaKey key : QuotaKey.values()) {
+                if (!key.isForIps()) {
+                    callback.onStoredLimit(key, entity, key.valueOf(stored, configs));
+                }
+            }
             return;
         }
         produce.setLimit(entity, QuotaKey.PRODUCER_BYTE_RATE.valueOf(stored, configs));

@@ -2,12 +2,14 @@ package io.barnabas.server.quota;
 
 import io.barnabas.server.quota.ClientLimits.Client;
 import io.barnabas.server.quota.ClientLimits.Limit;
+import io.barnabas.server.quota.QuotaCallback.TaggedLimit;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The quota on partitions that clients create and delete, per second (KIP-599). Thread-safe. */
 public final class MutationQuota implements MeasuredQuota {
     private final ClientLimits limits = new ClientLimits();
+    private final Account unlimited = new Account(null);
     private final LongSupplier clockMs;
     private final TrackedUsage<Client, TokenBucket> buckets;
     private final AverageDelays delays;
@@ -25,38 +27,60 @@ public final class MutationQuota implements MeasuredQuota {
         return !limits.isEmpty();
     }
 
-    /** Whether this client has a limit. */
-    public boolean isLimited(String user, String clientId) {
-        return limits.find(user, clientId) != null;
-    }
-
     /** @param perSecond null removes the limit */
     void setLimit(QuotaEntity entity, Double perSecond) {
         limits.set(entity, perSecond);
     }
 
-    /**
-     * Counts partitions that a client wants to create or delete.
-     *
-     * @param strict refuses them while earlier ones exceed the limit. Otherwise they are granted, and the client is delayed
-     */
-    public Admission admit(String user, String clientId, int partitions, boolean strict) {
-        Limit limit = limits.find(user, clientId);
-        if (limit == null) {
-            return Admission.FREE;
+    /** The account of a client under the stored limits. */
+    public Account of(String user, String clientId) {
+        return of(limits.find(user, clientId));
+    }
+
+    /** The account of a client under the limit of a callback, or without a limit. */
+    Account ofCallback(TaggedLimit answer) {
+        return of(limits.of(answer));
+    }
+
+    private Account of(Limit limit) {
+        return limit == null ? unlimited : new Account(limit);
+    }
+
+    /** The use of the quota by one client. */
+    public final class Account {
+        /** Null if the client has none. */
+        private final Limit limit;
+
+        private Account(Limit limit) {
+            this.limit = limit;
         }
-        long nowMs = clockMs.getAsLong();
-        TokenBucket bucket = bucketOf(limit.sharedBy(), nowMs);
-        synchronized (bucket) {
-            double available = bucket.available(limit.perSecond(), nowMs);
-            if (strict && available < 0) {
-                return new Admission(false, delays.record(limit.sharedBy(), delayMs(available, limit), nowMs));
+
+        public boolean isLimited() {
+            return limit != null;
+        }
+
+        /**
+         * Counts partitions that the client wants to create or delete.
+         *
+         * @param strict refuses them while earlier ones exceed the limit. Otherwise they are granted, and the client is delayed
+         */
+        public Admission admit(int partitions, boolean strict) {
+            if (limit == null) {
+                return Admission.FREE;
             }
-            bucket.take(partitions);
-            return strict
-                    ? Admission.FREE
-                    : new Admission(
-                            true, delays.record(limit.sharedBy(), delayMs(available - partitions, limit), nowMs));
+            long nowMs = clockMs.getAsLong();
+            TokenBucket bucket = bucketOf(limit.sharedBy(), nowMs);
+            synchronized (bucket) {
+                double available = bucket.available(limit.perSecond(), nowMs);
+                if (strict && available < 0) {
+                    return new Admission(false, delays.record(limit.sharedBy(), delayMs(available, limit), nowMs));
+                }
+                bucket.take(partitions);
+                return strict
+                        ? Admission.FREE
+                        : new Admission(
+                                true, delays.record(limit.sharedBy(), delayMs(available - partitions, limit), nowMs));
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.server.quota;
 
 import io.barnabas.server.quota.ClientLimits.Client;
 import io.barnabas.server.quota.ClientLimits.Limit;
+import io.barnabas.server.quota.QuotaCallback.TaggedLimit;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -11,6 +12,7 @@ import java.util.function.LongSupplier;
  */
 public final class RateQuota implements MeasuredQuota {
     private final ClientLimits limits = new ClientLimits();
+    private final Account unlimited = new Account(null);
     private final QuotaWindows windows;
     private final long maxDelayMs;
     private final LongSupplier clockMs;
@@ -42,53 +44,78 @@ public final class RateQuota implements MeasuredQuota {
         limits.set(entity, perSecond);
     }
 
-    /**
-     * Counts what a client has used.
-     *
-     * @return how long the client's next request has to wait, milliseconds
-     */
-    public int record(String user, String clientId, double amount) {
-        Limit limit = limits.find(user, clientId);
-        if (limit == null) {
-            return 0;
-        }
-        long nowMs = clockMs.getAsLong();
-        SlidingRate usage = usageOf(limit.sharedBy(), nowMs);
-        synchronized (usage) {
-            usage.record(amount, nowMs);
-            return delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
-        }
+    /** The account of a client under the stored limits. */
+    public Account of(String user, String clientId) {
+        return of(limits.find(user, clientId));
     }
 
-    /**
-     * Counts what a client is about to use, unless it exceeds the limit. An amount that exceeds it by itself is granted if
-     * nothing else was used recently. Otherwise the client would never get it.
-     */
-    public Admission admit(String user, String clientId, double amount) {
-        Limit limit = limits.find(user, clientId);
-        if (limit == null) {
-            return Admission.FREE;
+    /** The account of a client under the limit of a callback, or without a limit. */
+    Account ofCallback(TaggedLimit answer) {
+        return of(limits.of(answer));
+    }
+
+    private Account of(Limit limit) {
+        return limit == null ? unlimited : new Account(limit);
+    }
+
+    /** The use of the quota by one client. */
+    public final class Account {
+        /** Null if the client has none. */
+        private final Limit limit;
+
+        private Account(Limit limit) {
+            this.limit = limit;
         }
-        long nowMs = clockMs.getAsLong();
-        SlidingRate usage = usageOf(limit.sharedBy(), nowMs);
-        synchronized (usage) {
-            boolean isFirst = usage.sum(nowMs) == 0;
-            usage.record(amount, nowMs);
-            int delayMs = delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
-            boolean granted = delayMs == 0 || isFirst;
-            if (!granted) {
-                usage.record(-amount, nowMs);
+
+        public boolean isLimited() {
+            return limit != null;
+        }
+
+        /**
+         * Counts what the client has used.
+         *
+         * @return how long the client's next request has to wait, milliseconds
+         */
+        public int record(double amount) {
+            if (limit == null) {
+                return 0;
             }
-            return new Admission(granted, delayMs);
+            long nowMs = clockMs.getAsLong();
+            SlidingRate usage = usageOf(limit.sharedBy(), nowMs);
+            synchronized (usage) {
+                usage.record(amount, nowMs);
+                return delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
+            }
         }
-    }
 
-    /** The amount that a client can use at once without a delay if it has used nothing recently. */
-    public double burst(String user, String clientId) {
-        Limit limit = limits.find(user, clientId);
-        return limit == null
-                ? Double.POSITIVE_INFINITY
-                : limit.perSecond() * (windows.count() - 1) * windows.lengthMs() / 1000;
+        /**
+         * Counts what the client is about to use, unless it exceeds the limit. An amount that exceeds it by itself is granted if
+         * nothing else was used recently. Otherwise the client would never get it.
+         */
+        public Admission admit(double amount) {
+            if (limit == null) {
+                return Admission.FREE;
+            }
+            long nowMs = clockMs.getAsLong();
+            SlidingRate usage = usageOf(limit.sharedBy(), nowMs);
+            synchronized (usage) {
+                boolean isFirst = usage.sum(nowMs) == 0;
+                usage.record(amount, nowMs);
+                int delayMs = delays.record(limit.sharedBy(), delayMs(usage, limit, nowMs), nowMs);
+                boolean granted = delayMs == 0 || isFirst;
+                if (!granted) {
+                    usage.record(-amount, nowMs);
+                }
+                return new Admission(granted, delayMs);
+            }
+        }
+
+        /** The amount that the client can use at once without a delay if it has used nothing recently. */
+        public double burst() {
+            return limit == null
+                    ? Double.POSITIVE_INFINITY
+                    : limit.perSecond() * (windows.count() - 1) * windows.lengthMs() / 1000;
+        }
     }
 
     @Override

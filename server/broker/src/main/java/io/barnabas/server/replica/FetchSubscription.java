@@ -184,7 +184,7 @@ public final class FetchSubscription {
     /** Returns the active partitions for a read, and clears their marks. */
     synchronized List<FetchPartition> select(Object byFetch) {
         if (byFetch != fetch) {
-            return List.of();
+            return new ArrayList<>(0);
         }
         waiter = null;
         for (Entry entry : active) {

@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.handler.RequestContext;
 
 /** Tells requests between brokers from those of clients. */
-final class BrokerRequests {
+public final class BrokerRequests {
     /** From this version on, brokers verify transactions for others with it (KIP-890). */
     private static final short FIRST_VERSION_OF_VERIFICATION = 4;
 
@@ -17,11 +17,14 @@ final class BrokerRequests {
 
     /** Whether a broker has sent the request. A replica id proves nothing without the permission ClusterAction. */
     static boolean isFromBroker(RequestContext context, ApiMessage request) {
-        return claimsToBe(context.apiKey(), context.apiVersion(), request)
+        return claims(context, request)
                 && context.isAllowed(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    private static boolean claimsToBe(ApiKeys api, short version, ApiMessage request) {
+    /** Whether only a broker should send such a request. */
+    public static boolean claims(RequestContext context, ApiMessage request) {
+        ApiKeys api = context.apiKey();
+        short version = context.apiVersion();
         if (request instanceof FetchRequestData fetch) {
             return fetch.replicaId() >= 0 || fetch.replicaState().replicaId() >= 0;
         }

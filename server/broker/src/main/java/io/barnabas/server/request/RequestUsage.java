@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.ThrottledResponse;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.quota.Admission;
+import io.barnabas.server.quota.ClientAccounts;
 import io.barnabas.server.quota.ClientQuotas;
 import java.util.concurrent.TimeUnit;
 
@@ -18,11 +19,10 @@ public final class RequestUsage implements RequestQuota {
     private static final double PERCENT_PER_NS = 100.0 / TimeUnit.SECONDS.toNanos(1);
 
     private final ClientQuotas quotas;
-    private final RequestContext context;
-    private final ApiMessage request;
+    private final ClientAccounts accounts;
     private final Time time;
-    private final String user;
-    private final String clientId;
+    private final boolean countsTime;
+    private final boolean isFromBroker;
     private final long beginNs;
     /** 0 until the handler has returned. */
     private long handledNs;
@@ -33,22 +33,19 @@ public final class RequestUsage implements RequestQuota {
     private int mutationDelayMs;
     private long mutationNs;
 
-    private RequestUsage(ClientQuotas quotas, RequestContext context, ApiMessage request, Time time) {
+    /** Begins to count. Asks the authorizer, so call it where the handler runs. */
+    public RequestUsage(
+            ClientQuotas quotas, ClientAccounts accounts, RequestContext context, ApiMessage request, Time time) {
         this.quotas = quotas;
-        this.context = context;
-        this.request = request;
+        this.accounts = accounts;
         this.time = time;
-        this.user = context.principal().name();
-        this.clientId = context.clientId();
+        this.countsTime =
+                quotas.requestTime().isActive() || accounts.requestTime().isLimited();
+        this.isFromBroker = countsTime && BrokerRequests.isFromBroker(context, request);
         this.beginNs = time.nanoseconds();
         if (context.apiKey() == ApiKeys.PRODUCE) {
-            delayMs = quotas.produce().record(user, clientId, context.requestBytes());
+            delayMs = accounts.produce().record(context.requestBytes());
         }
-    }
-
-    /** Begins to count. Returns null while no client has a quota. */
-    public static RequestUsage begin(ClientQuotas quotas, RequestContext context, ApiMessage request, Time time) {
-        return quotas.isActive() ? new RequestUsage(quotas, context, request, time) : null;
     }
 
     /** The handler has returned. */
@@ -68,8 +65,8 @@ public final class RequestUsage implements RequestQuota {
      * @return how long the client's next request has to wait, milliseconds
      */
     public int end(ApiMessage response) {
-        // Exempts the same requests as Apache Kafka. The check for a broker comes last because it calls the authorizer.
-        boolean exempt = response == null || countsTime() && BrokerRequests.isFromBroker(context, request);
+        // Exempts the same requests as Apache Kafka.
+        boolean exempt = response == null || isFromBroker;
         int delay = delayMs(exempt);
         if (delay > 0 && response instanceof ThrottledResponse throttled) {
             throttled.setThrottleTimeMs(delay);
@@ -90,29 +87,29 @@ public final class RequestUsage implements RequestQuota {
             quotas.exemptTimeNs().mark(totalNs);
             return delay;
         }
-        return Math.max(delay, quotas.requestTime().record(user, clientId, totalNs * PERCENT_PER_NS));
+        return Math.max(delay, accounts.requestTime().record(totalNs * PERCENT_PER_NS));
     }
 
     @Override
     public int maxFetchBytes() {
-        return (int) Math.min(quotas.fetch().burst(user, clientId), Integer.MAX_VALUE);
+        return (int) Math.min(accounts.fetch().burst(), Integer.MAX_VALUE);
     }
 
     @Override
     public synchronized boolean admitFetch(long recordBytes) {
-        Admission admission = quotas.fetch().admit(user, clientId, recordBytes);
+        Admission admission = accounts.fetch().admit(recordBytes);
         delayMs = Math.max(delayMs, admission.delayMs());
         return admission.granted();
     }
 
     @Override
     public boolean limitsMutations() {
-        return quotas.mutations().isLimited(user, clientId);
+        return accounts.mutations().isLimited();
     }
 
     @Override
     public synchronized boolean admitMutation(int partitions, boolean strict) {
-        Admission admission = quotas.mutations().admit(user, clientId, partitions, strict);
+        Admission admission = accounts.mutations().admit(partitions, strict);
         if (admission.delayMs() > 0) {
             // The time until the topics are created or deleted counts as a part of the delay.
             mutationDelayMs = admission.delayMs();
@@ -123,7 +120,7 @@ public final class RequestUsage implements RequestQuota {
 
     @Override
     public boolean countsTime() {
-        return quotas.requestTime().isActive();
+        return countsTime;
     }
 
     @Override

@@ -78,7 +78,10 @@ public final class SlowRequestLogger implements RequestObserver {
         return "Queued " + ms(request.queuedNs()) + " ms, processing " + ms(request.processingNs())
                 + " ms, waiting for " + awaited(request.context().apiKey()) + " " + ms(request.waitingNs())
                 + " ms, response queued " + ms(request.responseQueuedNs()) + " ms, sending "
-                + ms(request.sendingNs()) + " ms";
+                + ms(request.sendingNs()) + " ms"
+                + (request.plugin() == null
+                        ? ""
+                        : ". The plugin " + request.plugin() + " took " + ms(request.pluginNs()) + " ms of that");
     }
 
     private void remember(SlowRequest request) {

@@ -71,7 +71,7 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     @Override
-    public Optional<AclStore> aclStore() {
-        return Optional.of(store);
+    public Optional<AclAdmin> acls() {
+        return Optional.of(new AclAdmin.Stored(store));
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.server.security;
 
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.security.SecurityProtocol;
 import java.net.InetAddress;
 
 /** The facts about a request that an authorizer may decide by, or write to its log. */
@@ -13,4 +14,10 @@ public interface AuthorizableRequest {
 
     /** The peer's address. */
     InetAddress clientAddress();
+
+    /** The listener the connection came in by, for example {@code PLAINTEXT}. */
+    String listenerName();
+
+    /** How the connection is protected. */
+    SecurityProtocol securityProtocol();
 }

@@ -2,10 +2,13 @@ package io.barnabas.server.security;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.coordination.AclStore;
+import io.barnabas.metadata.EndPoint;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-/** Decides what a client may do. It is asked on network threads, so it must not block. */
+/** Decides what a client may do. It is asked on network threads, unless it {@link #mayBlock}. */
 public interface Authorizer {
     /** Allows everything. This is a broker without {@code authorizer.class.name}. */
     Authorizer ALLOW_ALL = new Authorizer() {
@@ -46,8 +49,22 @@ public interface Authorizer {
         return new Object();
     }
 
+    /** Whether it is a plugin. Then {@link #start} is the only method that may be called outside a {@code PluginPool}. */
+    default boolean mayBlock() {
+        return false;
+    }
+
+    /**
+     * Tells it the broker's advertised listeners before they accept connections. May block.
+     *
+     * @return by the names of listeners: completes when it can decide about their requests. The others wait for all
+     */
+    default Map<String, CompletableFuture<?>> start(List<EndPoint> endPoints) {
+        return Map.of();
+    }
+
     /** The ACLs by which it decides; empty if it has none. */
-    default Optional<AclStore> aclStore() {
+    default Optional<AclAdmin> acls() {
         return Optional.empty();
     }
 }

@@ -10,6 +10,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.AclStore;
+import io.barnabas.server.security.AclAdmin;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -43,8 +44,8 @@ public class FakeContext implements RequestContext {
         }
 
         @Override
-        public Optional<AclStore> aclStore() {
-            return Optional.ofNullable(aclStore);
+        public Optional<AclAdmin> acls() {
+            return Optional.ofNullable(aclStore).map(AclAdmin.Stored::new);
         }
     };
     private String clientId = "test";
@@ -188,6 +189,11 @@ public class FakeContext implements RequestContext {
     @Override
     public Authorizer authorizer() {
         return authorizer;
+    }
+
+    @Override
+    public void authorizing(Runnable work) {
+        work.run();
     }
 
     @Override

@@ -12,16 +12,18 @@ import static io.barnabas.common.acl.AclOperation.WRITE;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.coordination.AclStore;
+import io.barnabas.server.security.AclAdmin;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.FixedAcls;
+import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -63,6 +65,12 @@ final class NamedClient implements Authorizer {
 
     private static final Pattern PERMISSION = Pattern.compile("(?i:(topic|group|txid|tx|cluster))_?([A-Z][A-Za-z]*)");
 
+    private static final Set<String> ENTRIES = Set.of("handledBy", "authorizing");
+    private static final Pattern CALLBACKS = Pattern.compile("CompletableFuture|\\.coordinator\\.|java.lang.Thread");
+
+    /** The stacks of questions that were asked outside of a handler and of {@link RequestContext#authorizing}. */
+    static final Set<String> ASKED_IN_CALLBACKS = ConcurrentHashMap.newKeySet();
+
     private final List<Permission> permissions = new ArrayList<>();
 
     NamedClient(String name) {
@@ -95,16 +103,29 @@ final class NamedClient implements Authorizer {
     @Override
     public boolean authorize(
             AuthorizableRequest request, AclOperation operation, ResourceType type, String name, Audit audit) {
-        return RESOURCES.get(type).contains(name) && authorizeByResourceType(request, operation, type);
+        return authorizeByResourceType(request, operation, type)
+                && RESOURCES.get(type).contains(name);
     }
 
     @Override
     public boolean authorizeByResourceType(AuthorizableRequest request, AclOperation operation, ResourceType type) {
+        noteIfAskedInACallback();
         return permissions.stream().anyMatch(permission -> permission.type() == type && permission.covers(operation));
     }
 
+    /** Callbacks of futures and of coordinators run on threads that a third-party authorizer must not block. */
+    private static void noteIfAskedInACallback() {
+        List<StackFrame> callers = StackWalker.getInstance()
+                .walk(frames -> frames.takeWhile(frame -> !ENTRIES.contains(frame.getMethodName()))
+                        .toList());
+        if (callers.stream()
+                .anyMatch(frame -> CALLBACKS.matcher(frame.getClassName()).find())) {
+            ASKED_IN_CALLBACKS.add(callers.toString());
+        }
+    }
+
     @Override
-    public Optional<AclStore> aclStore() {
-        return Optional.of(new FixedAcls(Acls.EMPTY));
+    public Optional<AclAdmin> acls() {
+        return Optional.of(new AclAdmin.Stored(new FixedAcls(Acls.EMPTY)));
     }
 }

@@ -97,6 +97,7 @@ class PermissionMatrixTest {
         List<String> differences = PermissionMatrix.differences(PermissionMatrix.recorded(), matrix.ask(this::send));
         assertTrue(
                 differences.isEmpty(), () -> differences.size() + " differences:\n" + String.join("\n", differences));
+        assertEquals(Set.of(), NamedClient.ASKED_IN_CALLBACKS);
     }
 
     private ByteBuffer send(String client, ApiKeys api, short version, ByteBuf request) {

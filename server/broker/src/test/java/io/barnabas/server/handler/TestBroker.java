@@ -11,6 +11,7 @@ import io.barnabas.coordination.Controller;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.BrokerExecutors;
 import io.barnabas.server.BrokerFeatures;
+import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.CoreHandlers;
 import io.barnabas.server.config.BrokerConfigs;
@@ -147,7 +148,7 @@ public final class TestBroker implements AutoCloseable {
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
         features.start(services);
-        handlers = new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas);
+        handlers = new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null);
         socketServer = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -177,7 +178,9 @@ public final class TestBroker implements AutoCloseable {
                 () -> controller,
                 () -> configs,
                 verifier,
-                scheduler);
+                scheduler,
+                null,
+                null);
     }
 
     private EndPoint endPoint(int broker) {
@@ -198,7 +201,8 @@ public final class TestBroker implements AutoCloseable {
                 schemaIds,
                 Authorizer.ALLOW_ALL,
                 RequestObserver.NONE,
-                new Metrics());
+                new Metrics(),
+                BrokerPlugins.NONE);
     }
 
     private ClusterCoordination coordination() {

@@ -23,6 +23,7 @@ import io.barnabas.server.handler.security.SaslHandshakeHandler;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.SocketServerConfig.SocketOptions;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
 import io.barnabas.server.security.Authorizer;
@@ -59,7 +60,8 @@ final class TestSocketServer implements AutoCloseable {
                         new ArrayList<>(builder.handlers.values()),
                         builder.authorizer,
                         builder.observer,
-                        builder.quotas),
+                        builder.quotas,
+                        builder.plugins),
                 builder.time,
                 builder.transport,
                 SWEEP_INTERVAL_MS);
@@ -96,6 +98,7 @@ final class TestSocketServer implements AutoCloseable {
         private RequestObserver observer = RequestObserver.NONE;
         private ListenerSecurity security = ListenerSecurity.PLAINTEXT;
         private ClientQuotas quotas = new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM);
+        private PluginHost plugins;
         private NetworkTransport transport = NetworkTransport.best();
         private Time time = Time.SYSTEM;
         private ConnectionLimits connectionLimits = ConnectionLimits.DEFAULT;
@@ -138,6 +141,11 @@ final class TestSocketServer implements AutoCloseable {
 
         Builder quotas(ClientQuotas newQuotas) {
             this.quotas = newQuotas;
+            return this;
+        }
+
+        Builder plugins(PluginHost host) {
+            this.plugins = host;
             return this;
         }
 

@@ -13,6 +13,7 @@ import io.barnabas.common.security.tls.TlsKeys;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -54,7 +55,8 @@ class TlsConnectionTest {
                 TlsContext.forServer(tls()),
                 UnaryOperator.identity(),
                 null,
-                new LoginLimits(Integer.MAX_VALUE, 0));
+                new LoginLimits(Integer.MAX_VALUE, 0),
+                ListenerPlugins.NONE);
     }
 
     /** A producer with acks=0 closes its connection at once, also if the disk is slow. */

@@ -59,8 +59,9 @@ class ClientQuotasTest {
         }
 
         // When / Then
-        assertEquals((first + 1) * WINDOWS_S, quotas.fetch().burst("alice", "app"));
-        assertEquals(Double.POSITIVE_INFINITY, quotas.produce().burst("alice", "app"), "another quota");
+        assertEquals((first + 1) * WINDOWS_S, quotas.fetch().of("alice", "app").burst());
+        assertEquals(
+                Double.POSITIVE_INFINITY, quotas.produce().of("alice", "app").burst(), "another quota");
     }
 
     @Test
@@ -70,8 +71,8 @@ class ClientQuotasTest {
         String id = "x".repeat(30_000);
 
         // When
-        assertTrue(quotas.produce().record("mallory", id + 1, 1_000_000) > 0);
-        assertEquals(0, quotas.produce().record("mallory", id + 2, 1));
+        assertTrue(quotas.produce().of("mallory", id + 1).record(1_000_000) > 0);
+        assertEquals(0, quotas.produce().of("mallory", id + 2).record(1));
 
         // Then
         for (ClientLimits.Client client : quotas.produce().clients()) {
@@ -84,38 +85,40 @@ class ClientQuotasTest {
     void shouldKnowNamesThatAreEncodedInZooKeeper() {
         set(ConfigEntity.userClient("CN=a, O=b", "<default>").path(), "producer_byte_rate", "7");
 
-        assertEquals(70, quotas.produce().burst("CN=a, O=b", "<default>"));
-        assertEquals(Double.POSITIVE_INFINITY, quotas.produce().burst("CN=a, O=b", "app"));
+        assertEquals(70, quotas.produce().of("CN=a, O=b", "<default>").burst());
+        assertEquals(
+                Double.POSITIVE_INFINITY,
+                quotas.produce().of("CN=a, O=b", "app").burst());
     }
 
     @Test
     void shouldDelayUntilTheAverageIsWithinTheLimit() {
         set("users/alice", "producer_byte_rate", "1000");
 
-        assertEquals(0, quotas.produce().record("alice", "app", 10_000));
-        assertEquals(5_000, quotas.produce().record("alice", "other", 5_000), "one limit for the user");
-        assertEquals(0, quotas.produce().record("bob", "app", 1_000_000));
+        assertEquals(0, quotas.produce().of("alice", "app").record(10_000));
+        assertEquals(5_000, quotas.produce().of("alice", "other").record(5_000), "one limit for the user");
+        assertEquals(0, quotas.produce().of("bob", "app").record(1_000_000));
         nowMs += 60_000;
-        assertEquals(0, quotas.produce().record("alice", "app", 10_000));
+        assertEquals(0, quotas.produce().of("alice", "app").record(10_000));
     }
 
     @Test
     void shouldCountClientIdsOfOneUserApartIfTheLimitIsForBoth() {
         set("users/<default>/clients/<default>", "producer_byte_rate", "1000");
 
-        quotas.produce().record("alice", "app", 1_000_000);
+        quotas.produce().of("alice", "app").record(1_000_000);
 
-        assertEquals(0, quotas.produce().record("alice", "other", 1));
-        assertEquals(0, quotas.produce().record("bob", "app", 1));
-        assertTrue(quotas.produce().record("alice", "app", 1) > 0);
+        assertEquals(0, quotas.produce().of("alice", "other").record(1));
+        assertEquals(0, quotas.produce().of("bob", "app").record(1));
+        assertTrue(quotas.produce().of("alice", "app").record(1) > 0);
     }
 
     @Test
     void shouldDelayForTimeOnThreadsForOneWindowAtMost() {
         set("clients/app", "request_percentage", "50");
 
-        assertEquals(0, quotas.requestTime().record("alice", "app", 500));
-        assertEquals(1_000, quotas.requestTime().record("bob", "app", 5_000), "one limit for the client id");
+        assertEquals(0, quotas.requestTime().of("alice", "app").record(500));
+        assertEquals(1_000, quotas.requestTime().of("bob", "app").record(5_000), "one limit for the client id");
     }
 
     @Test
@@ -123,12 +126,12 @@ class ClientQuotasTest {
         assertFalse(quotas.isActive());
         set("users/alice", "producer_byte_rate", "1000");
         assertTrue(quotas.isActive());
-        quotas.produce().record("alice", "app", 20_000);
+        quotas.produce().of("alice", "app").record(20_000);
 
         set("users/alice", "producer_byte_rate", "5000");
-        assertEquals(0, quotas.produce().record("alice", "app", 1));
+        assertEquals(0, quotas.produce().of("alice", "app").record(1));
         set("users/alice", "producer_byte_rate", "many");
-        assertEquals(0, quotas.produce().record("alice", "app", 1_000_000));
+        assertEquals(0, quotas.produce().of("alice", "app").record(1_000_000));
         quotas.update(new ConfigEntity("users/alice"), Map.of("SCRAM-SHA-256", "salt=..."));
         assertFalse(quotas.isActive());
     }
@@ -137,18 +140,18 @@ class ClientQuotasTest {
     void shouldRefuseAFetchThatExceedsTheLimitButNotForever() {
         // Given
         set("users/alice", "consumer_byte_rate", "1000");
-        quotas.fetch().admit("alice", "app", 8_000);
+        quotas.fetch().of("alice", "app").admit(8_000);
 
         // When
-        Admission refused = quotas.fetch().admit("alice", "app", 50_000);
+        Admission refused = quotas.fetch().of("alice", "app").admit(50_000);
 
         // Then
         assertEquals(new Admission(false, 48_000), refused);
-        assertEquals(new Admission(true, 0), quotas.fetch().admit("alice", "app", 2_000), "it was not counted");
+        assertEquals(new Admission(true, 0), quotas.fetch().of("alice", "app").admit(2_000), "it was not counted");
         nowMs += 48_000;
         assertEquals(
                 new Admission(true, 40_000),
-                quotas.fetch().admit("alice", "app", 50_000),
+                quotas.fetch().of("alice", "app").admit(50_000),
                 "a batch that is larger than the limit has to be sent at some time");
     }
 
@@ -159,17 +162,17 @@ class ClientQuotasTest {
 
         // When
         for (int i = 0; i < 3 * TrackedUsage.MAX_KEYS; i++) {
-            quotas.produce().record("mallory", "id-" + i, 1_000);
+            quotas.produce().of("mallory", "id-" + i).record(1_000);
         }
 
         // Then
         assertEquals(TrackedUsage.MAX_KEYS + 1, quotas.produce().trackedClients());
-        assertTrue(quotas.produce().record("mallory", "one more", 1) > 0, "the rest is counted together");
-        assertEquals(0, quotas.produce().record("alice", "app", 1), "but not with other users");
+        assertTrue(quotas.produce().of("mallory", "one more").record(1) > 0, "the rest is counted together");
+        assertEquals(0, quotas.produce().of("alice", "app").record(1), "but not with other users");
 
         // When
         nowMs += 20_000;
-        quotas.produce().record("alice", "app", 1);
+        quotas.produce().of("alice", "app").record(1);
 
         // Then
         assertEquals(1, quotas.produce().trackedClients());
@@ -179,12 +182,16 @@ class ClientQuotasTest {
     void shouldSaveUpChangesOfTopics() {
         set("users/alice", "controller_mutation_rate", "2");
 
-        assertEquals(Admission.FREE, quotas.mutations().admit("alice", "app", 30, true), "22 were saved up");
-        assertEquals(new Admission(false, 4_000), quotas.mutations().admit("alice", "app", 1, true));
-        assertEquals(new Admission(true, 5_000), quotas.mutations().admit("alice", "app", 2, false));
+        assertEquals(Admission.FREE, quotas.mutations().of("alice", "app").admit(30, true), "22 were saved up");
+        assertEquals(
+                new Admission(false, 4_000),
+                quotas.mutations().of("alice", "app").admit(1, true));
+        assertEquals(
+                new Admission(true, 5_000),
+                quotas.mutations().of("alice", "app").admit(2, false));
         nowMs += 5_000;
-        assertEquals(Admission.FREE, quotas.mutations().admit("alice", "app", 1, true));
-        assertEquals(Admission.FREE, quotas.mutations().admit("bob", "app", 1_000, true));
+        assertEquals(Admission.FREE, quotas.mutations().of("alice", "app").admit(1, true));
+        assertEquals(Admission.FREE, quotas.mutations().of("bob", "app").admit(1_000, true));
     }
 
     @Test

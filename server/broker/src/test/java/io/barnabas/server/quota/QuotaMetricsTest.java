@@ -40,10 +40,10 @@ class QuotaMetricsTest {
         // Given
         set("users/CN%3Dalice", Map.of("producer_byte_rate", "1000"));
         set("clients/app", Map.of("consumer_byte_rate", "500", "controller_mutation_rate", "1"));
-        quotas.produce().record("CN=alice", "app", 15_000);
-        quotas.produce().record("bob", "app", 1);
-        quotas.fetch().record("bob", "app", 1_000);
-        quotas.mutations().admit("bob", "app", 4, false);
+        quotas.produce().of("CN=alice", "app").record(15_000);
+        quotas.produce().of("bob", "app").record(1);
+        quotas.fetch().of("bob", "app").record(1_000);
+        quotas.mutations().of("bob", "app").admit(4, false);
 
         // When
         quotaMetrics.update();
@@ -70,10 +70,10 @@ class QuotaMetricsTest {
     void shouldShowTheAverageDelayOfThrottledRequests() {
         // Given
         set("clients/app", Map.of("producer_byte_rate", "1000", "controller_mutation_rate", "1"));
-        assertEquals(0, quotas.produce().record("", "app", 10_000));
-        assertEquals(2_000, quotas.produce().record("", "app", 2_000));
-        assertEquals(6_000, quotas.produce().record("", "app", 4_000));
-        assertEquals(3_000, quotas.mutations().admit("", "app", 14, false).delayMs());
+        assertEquals(0, quotas.produce().of("", "app").record(10_000));
+        assertEquals(2_000, quotas.produce().of("", "app").record(2_000));
+        assertEquals(6_000, quotas.produce().of("", "app").record(4_000));
+        assertEquals(3_000, quotas.mutations().of("", "app").admit(14, false).delayMs());
         quotaMetrics.update();
         MetricName produce = name("Produce").with("client-id", "app");
 
@@ -108,7 +108,7 @@ class QuotaMetricsTest {
         // Given
         set("clients/<default>", Map.of("producer_byte_rate", "1000"));
         for (int i = 0; i <= QuotaMetrics.MAX_CLIENTS; i++) {
-            quotas.produce().record("", "app-" + i, 1);
+            quotas.produce().of("", "app-" + i).record(1);
         }
 
         // When

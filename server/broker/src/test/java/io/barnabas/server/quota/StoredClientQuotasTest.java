@@ -75,7 +75,7 @@ class StoredClientQuotasTest {
     }
 
     private double limit(String user, String clientId) {
-        return quotas.produce().burst(user, clientId) / WINDOWS_S;
+        return quotas.produce().of(user, clientId).burst() / WINDOWS_S;
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.security.Authorizer.Audit;
 import java.net.InetAddress;
@@ -60,6 +61,16 @@ class AclAuthorizerTest {
     }
 
     private record Request(KafkaPrincipal principal, ApiKeys apiKey) implements AuthorizableRequest {
+        @Override
+        public String listenerName() {
+            return "PLAINTEXT";
+        }
+
+        @Override
+        public SecurityProtocol securityProtocol() {
+            return SecurityProtocol.PLAINTEXT;
+        }
+
         @Override
         public InetAddress clientAddress() {
             return InetAddress.getLoopbackAddress();

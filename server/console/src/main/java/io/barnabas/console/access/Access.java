@@ -1,30 +1,41 @@
 package io.barnabas.console.access;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
-import io.barnabas.server.security.Authorizer;
+import io.barnabas.server.plugin.PluginException;
+import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
+import io.barnabas.server.security.plugin.Peer;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Identifies HTTP clients like the clients of one Kafka listener, and asks the broker's authorizer what they may do. Clients of
  * a listener with SASL log in with their name and password (HTTP Basic). Others are known by their certificate, or anonymous.
  */
 public final class Access {
+    /** The answer if a third-party authorizer fails. */
+    public static final Response UNDECIDED =
+            Response.text(503, "The authorizer has failed or does not answer. The broker's log says why.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Access.class);
+
     private final ListenerChoice listener;
     private final ListenerSecurity security;
-    private final Authorizer authorizer;
+    private final PooledAuthorizer authorizer;
     private final PasswordLogins logins;
 
     /** @param logins null if the listener has no SASL */
-    public Access(ListenerChoice listener, Authorizer authorizer, PasswordLogins logins) {
+    public Access(ListenerChoice listener, PooledAuthorizer authorizer, PasswordLogins logins) {
         this.listener = listener;
         this.security = listener.security();
         this.authorizer = authorizer;
@@ -56,6 +67,17 @@ public final class Access {
             refused.accept(Response.text(403, "A client certificate is required."));
         } else if (logins != null) {
             logins.check(request, principal -> authorize(principal, request, allowed, refused), refused);
+        } else if (security.plugins().hasBuilder()) {
+            security.plugins()
+                    .identify(new Peer(request.clientAddress(), request.tls()))
+                    .thenAccept(identity -> authorize(identity.principal(), request, allowed, refused))
+                    .exceptionally(failure -> {
+                        if (!(failure.getCause() instanceof PluginException)) {
+                            LOG.error("The HTTP request of {} failed", request.clientAddress(), failure);
+                        }
+                        refused.accept(PasswordLogins.undecided());
+                        return null;
+                    });
         } else {
             try {
                 KafkaPrincipal principal =
@@ -77,12 +99,25 @@ public final class Access {
 
     private void authorize(
             KafkaPrincipal principal, Request request, Consumer<User> allowed, Consumer<Response> refused) {
-        User user = new User(principal, request.clientAddress(), authorizer);
-        if (user.may(AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
-            allowed.accept(user);
-        } else {
-            refused.accept(Response.text(
-                    403, user.refusal(AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)));
-        }
+        User user = new User(
+                principal, request.clientAddress(), new User.Origin(listener.name(), security.protocol(), authorizer));
+        authorizer
+                .submit(asked -> asked.authorize(
+                        user, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.ONCE))
+                .whenComplete((isAllowed, failure) -> Failures.guarded(() -> {
+                            if (failure != null) {
+                                refused.accept(UNDECIDED);
+                            } else if (isAllowed) {
+                                allowed.accept(user);
+                            } else {
+                                refused.accept(Response.text(
+                                        403,
+                                        user.refusal(
+                                                AclOperation.DESCRIBE,
+                                                ResourceType.CLUSTER,
+                                                ResourceType.CLUSTER_NAME)));
+                            }
+                        })
+                        .run());
     }
 }

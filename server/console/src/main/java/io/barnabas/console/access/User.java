@@ -3,8 +3,8 @@ package io.barnabas.console.access;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.security.AuthorizableRequest;
-import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.net.InetAddress;
@@ -14,28 +14,31 @@ import java.util.Locale;
 public final class User implements AuthorizableRequest {
     private final KafkaPrincipal principal;
     private final InetAddress clientAddress;
-    private final Authorizer authorizer;
+    private final Origin origin;
     private final ApiKeys apiKey;
 
-    public User(KafkaPrincipal principal, InetAddress clientAddress, Authorizer authorizer) {
-        this(principal, clientAddress, authorizer, ApiKeys.DESCRIBE_CLUSTER);
+    /** The Kafka listener whose users log in by HTTP, and the authorizer that decides about them. */
+    public record Origin(String listenerName, SecurityProtocol protocol, PooledAuthorizer authorizer) {}
+
+    public User(KafkaPrincipal principal, InetAddress clientAddress, Origin origin) {
+        this(principal, clientAddress, origin, ApiKeys.DESCRIBE_CLUSTER);
     }
 
-    private User(KafkaPrincipal principal, InetAddress clientAddress, Authorizer authorizer, ApiKeys apiKey) {
+    private User(KafkaPrincipal principal, InetAddress clientAddress, Origin origin, ApiKeys apiKey) {
         this.principal = principal;
         this.clientAddress = clientAddress;
-        this.authorizer = authorizer;
+        this.origin = origin;
         this.apiKey = apiKey;
     }
 
     /** The same user, whose next refusals are logged as refusals of this API. */
     public User calling(ApiKeys api) {
-        return new User(principal, clientAddress, authorizer, api);
+        return new User(principal, clientAddress, origin, api);
     }
 
     /** Whether a page may show the resource. A refusal is not logged as one. */
     public boolean maySee(AclOperation operation, ResourceType type, String name) {
-        return authorizer.authorize(this, operation, type, name, Audit.HIDDEN);
+        return origin.authorizer().ask(asked -> asked.authorize(this, operation, type, name, Audit.HIDDEN));
     }
 
     /** Whether a page may show that a topic exists. */
@@ -50,7 +53,7 @@ public final class User implements AuthorizableRequest {
 
     /** Whether the user may do what it asks for. */
     public boolean may(AclOperation operation, ResourceType type, String name) {
-        return authorizer.authorize(this, operation, type, name, Audit.ONCE);
+        return origin.authorizer().ask(asked -> asked.authorize(this, operation, type, name, Audit.ONCE));
     }
 
     /** Tells the user that a permission is missing, with the command that gives it. */
@@ -79,5 +82,15 @@ public final class User implements AuthorizableRequest {
     @Override
     public InetAddress clientAddress() {
         return clientAddress;
+    }
+
+    @Override
+    public String listenerName() {
+        return origin.listenerName();
+    }
+
+    @Override
+    public SecurityProtocol securityProtocol() {
+        return origin.protocol();
     }
 }

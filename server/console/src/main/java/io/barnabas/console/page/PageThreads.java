@@ -5,6 +5,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.console.access.Access;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;
+import io.barnabas.server.plugin.PluginException;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,6 +36,8 @@ public final class PageThreads implements AutoCloseable {
                             Response response;
                             try {
                                 response = page.show(request, user);
+                            } catch (PluginException e) {
+                                response = Access.UNDECIDED;
                             } catch (RuntimeException | Error e) {
                                 LOG.error("The page {} failed", request.path(), Failures.triage(e));
                                 response = Response.text(500, "The page failed. The broker's log says why.");

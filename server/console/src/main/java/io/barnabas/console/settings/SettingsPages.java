@@ -2,7 +2,6 @@ package io.barnabas.console.settings;
 
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
-import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
@@ -12,7 +11,9 @@ import io.barnabas.common.message.DescribeClientQuotasRequestData;
 import io.barnabas.common.message.DescribeClientQuotasResponseData;
 import io.barnabas.common.message.DescribeClientQuotasResponseData.EntityData;
 import io.barnabas.common.message.DescribeClientQuotasResponseData.EntryData;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.TopicSettings;
@@ -28,7 +29,6 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.config.ConfigSource;
-import io.barnabas.server.security.Authorizer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class SettingsPages {
 
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
-    private final Authorizer authorizer;
+    private final PooledAuthorizer authorizer;
     private final int brokerId;
     private final Templates templates;
 
@@ -95,7 +95,7 @@ public final class SettingsPages {
     public SettingsPages(
             BrokerClient brokers,
             Supplier<MetadataImage> metadata,
-            Authorizer authorizer,
+            PooledAuthorizer authorizer,
             int brokerId,
             Templates templates) {
         this.brokers = brokers;
@@ -187,17 +187,21 @@ public final class SettingsPages {
         return Format.cut(UrlSecrets.hideInSetting(setting.name(), setting.value()), MAX_VALUE_CHARS);
     }
 
-    /** All brokers have the same ACLs, from ZooKeeper. */
+    /** All brokers have the same ACLs. */
     private Table acls() {
-        return authorizer
-                .aclStore()
-                .map(store -> new Table(
-                        List.of("Resource", "Principal", "Permission", "Host"),
-                        store.acls().matching(AclBindingFilter.ANY).stream().map(SettingsPages::row),
-                        ""))
-                .orElseGet(
-                        () -> Table.failed(
-                                "This broker uses no ACLs, because authorizer.class.name is not set. All clients may do everything."));
+        try {
+            return authorizer
+                    .acls()
+                    .map(acls -> new Table(
+                            List.of("Resource", "Principal", "Permission", "Host"),
+                            acls.stream().map(SettingsPages::row),
+                            ""))
+                    .orElseGet(
+                            () -> Table.failed(
+                                    "This broker uses no ACLs, because authorizer.class.name is not set. All clients may do everything."));
+        } catch (ApiException e) {
+            return Table.failed("The authorizer does not list ACLs. " + e.getMessage());
+        }
     }
 
     private static List<String> row(AclBinding acl) {

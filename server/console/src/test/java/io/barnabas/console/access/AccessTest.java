@@ -207,7 +207,10 @@ class AccessTest {
 
     private int status(ListenerChoice choice, String authorization) throws Exception {
         ListenerSecurity listener = choice.security();
-        Access access = new Access(choice, authorizer, listener.protocol().usesSasl() ? logins(listener) : null);
+        Access access = new Access(
+                choice,
+                new PooledAuthorizer(authorizer, null),
+                listener.protocol().usesSasl() ? logins(listener) : null);
         CompletableFuture<Integer> status = new CompletableFuture<>();
         Consumer<Response> refused = response -> status.complete(response.status());
         access.checkDescribe(request("10.0.0.1", authorization), user -> status.complete(ALLOWED), refused);

@@ -2,6 +2,7 @@ package io.barnabas.console.access;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -14,7 +15,7 @@ public final class FakeUser {
 
     /** A user that may do everything except, for example, {@code READ GROUP billing}. The set can change later. */
     public static User without(String name, Set<String> denied) {
-        return new User(new KafkaPrincipal("User", name), InetAddress.getLoopbackAddress(), new Authorizer() {
+        Authorizer authorizer = new Authorizer() {
             @Override
             public boolean authorize(
                     AuthorizableRequest request,
@@ -30,6 +31,10 @@ public final class FakeUser {
                     AuthorizableRequest request, AclOperation operation, ResourceType type) {
                 throw new UnsupportedOperationException();
             }
-        });
+        };
+        return new User(
+                new KafkaPrincipal("User", name),
+                InetAddress.getLoopbackAddress(),
+                new User.Origin("PLAINTEXT", SecurityProtocol.PLAINTEXT, new PooledAuthorizer(authorizer, null)));
     }
 }

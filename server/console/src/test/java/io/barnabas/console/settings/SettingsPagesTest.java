@@ -22,12 +22,14 @@ import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.console.access.FakeUser;
+import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.http.Response;
 import io.barnabas.server.config.ConfigSource;
+import io.barnabas.server.security.AclAdmin;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.FixedAcls;
@@ -47,7 +49,12 @@ class SettingsPagesTest {
     private Authorizer authorizer = Authorizer.ALLOW_ALL;
 
     private Response show(String path, String... parameters) {
-        return new SettingsPages(cluster.brokers, cluster.metadata::image, authorizer, 1, new Templates())
+        return new SettingsPages(
+                        cluster.brokers,
+                        cluster.metadata::image,
+                        new PooledAuthorizer(authorizer, null),
+                        1,
+                        new Templates())
                 .pages()
                 .get(path)
                 .show(Html.request(parameters), FakeUser.without("alice", denied));
@@ -95,8 +102,8 @@ class SettingsPagesTest {
             }
 
             @Override
-            public Optional<AclStore> aclStore() {
-                return Optional.of(store);
+            public Optional<AclAdmin> acls() {
+                return Optional.of(new AclAdmin.Stored(store));
             }
         };
     }

@@ -78,6 +78,16 @@ class AclAuthorizerContractTest {
 
     private record Request(KafkaPrincipal principal, InetAddress clientAddress) implements AuthorizableRequest {
         @Override
+        public String listenerName() {
+            return "PLAINTEXT";
+        }
+
+        @Override
+        public io.barnabas.common.security.SecurityProtocol securityProtocol() {
+            return io.barnabas.common.security.SecurityProtocol.PLAINTEXT;
+        }
+
+        @Override
         public ApiKeys apiKey() {
             return ApiKeys.METADATA;
         }

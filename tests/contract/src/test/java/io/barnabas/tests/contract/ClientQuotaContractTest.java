@@ -95,7 +95,7 @@ class ClientQuotaContractTest {
                 int expected = Math.max(
                         0,
                         apaches.maybeRecordAndGetThrottleTimeMs(session(user), clientId, bytes, time.milliseconds()));
-                assertEquals(expected, ours.produce().record(user, clientId, bytes), 1, message);
+                assertEquals(expected, ours.produce().of(user, clientId).record(bytes), 1, message);
                 delays += expected > 0 ? 1 : 0;
             }
             apaches.shutdown();
@@ -125,7 +125,7 @@ class ClientQuotaContractTest {
                         ? apaches.newStrictQuotaFor(session(user), clientId)
                         : apaches.newPermissiveQuotaFor(session(user), clientId);
                 boolean granted = isGranted(expected, partitions);
-                Admission admission = ours.mutations().admit(user, clientId, partitions, strict);
+                Admission admission = ours.mutations().of(user, clientId).admit(partitions, strict);
                 String message = "seed " + seed + ", change " + i + " of " + user + "/" + clientId + ", " + setting;
                 assertEquals(granted, admission.granted(), message);
                 assertEquals(expected.throttleTime(), admission.delayMs(), 1, message);

@@ -9,6 +9,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity.LoginLimits;
+import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
 import io.barnabas.server.security.sasl.SaslServers;
@@ -61,13 +62,14 @@ public final class SaslListener {
                         new ListenerSettings(config, NAME),
                         new BrokerLogins(config, NAME),
                         (scram, name, isToken) -> name.equals("alice") ? accounts.get(scram) : null)
-                .create();
+                .create(ListenerPlugins.NONE);
         return new ListenerSecurity(
                 SecurityProtocol.SASL_PLAINTEXT,
                 null,
                 UnaryOperator.identity(),
                 servers,
-                new LoginLimits(512 * 1024, 0));
+                new LoginLimits(512 * 1024, 0),
+                ListenerPlugins.NONE);
     }
 
     /** One entry in MIT's format: the principal, its name type, a time, the key's version, and an AES-128 key. */

@@ -11,6 +11,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestQuota;
+import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.request.RequestUsage;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -152,7 +153,10 @@ public final class ServerEnd implements SimConnection.End {
             this.frame = frame;
             this.handler = handler;
             this.request = request;
-            this.usage = RequestUsage.begin(handlers.quotas(), this, request, time);
+            ClientQuotas quotas = handlers.quotas();
+            this.usage = quotas.isActive()
+                    ? new RequestUsage(quotas, quotas.accountsOf(principal(), clientId()), this, request, time)
+                    : null;
             if (usage != null) {
                 usage.addTimeNs(WORK_NS);
             }
@@ -258,6 +262,11 @@ public final class ServerEnd implements SimConnection.End {
         public KafkaPrincipal principal() {
             // As if each machine had a certificate of its own.
             return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "node-" + connection.clientNode());
+        }
+
+        @Override
+        public void authorizing(Runnable work) {
+            work.run();
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.Broker;
 import io.barnabas.server.BrokerExecutors;
+import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.BrokerConfigs;
@@ -272,7 +273,8 @@ public final class SimBroker {
                 SchemaIds.UNAVAILABLE,
                 authorizer(),
                 RequestObserver.NONE,
-                new Metrics());
+                new Metrics(),
+                BrokerPlugins.NONE);
     }
 
     private Authorizer authorizer() {

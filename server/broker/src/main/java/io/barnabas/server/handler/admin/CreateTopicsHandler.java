@@ -83,6 +83,9 @@ public final class CreateTopicsHandler implements RequestHandler<CreateTopicsReq
         Map<String, CreatableTopicResult> results = new LinkedHashMap<>();
         List<NewTopic> wanted = wanted(request, results);
         refuseUnauthorized(context, wanted, results);
+        if (context.apiVersion() >= 5) {
+            wanted.forEach(topic -> noteWhetherConfigsAreVisible(context, results.get(topic.name())));
+        }
         boolean strict = context.apiVersion() >= FIRST_VERSION_WITH_STRICT_QUOTA;
         creation.create(wanted, request.validateOnly(), context.quota(), strict)
                 .thenCompose(creations -> {
@@ -151,12 +154,10 @@ public final class CreateTopicsHandler implements RequestHandler<CreateTopicsReq
     }
 
     /** A client without this permission can create a topic, but the response does not contain its configuration. */
-    private static boolean noteWhetherConfigsAreVisible(RequestContext context, CreatableTopicResult result) {
-        boolean visible = context.isAllowed(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, result.name());
-        if (!visible) {
+    private static void noteWhetherConfigsAreVisible(RequestContext context, CreatableTopicResult result) {
+        if (!context.isAllowed(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, result.name())) {
             result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
-        return visible;
     }
 
     private static NewTopic newTopic(CreatableTopic topic) {
@@ -181,7 +182,8 @@ public final class CreateTopicsHandler implements RequestHandler<CreateTopicsReq
             Errors error = Errors.forException(failure);
             Throwable cause = Futures.cause(failure);
             result.setErrorCode(error.code())
-                    .setErrorMessage(cause instanceof ApiException ? cause.getMessage() : error.message());
+                    .setErrorMessage(cause instanceof ApiException ? cause.getMessage() : error.message())
+                    .setTopicConfigErrorCode(Errors.NONE.code());
             return;
         }
         CreatedTopic created = creation.join();
@@ -189,7 +191,7 @@ public final class CreateTopicsHandler implements RequestHandler<CreateTopicsReq
         if (context.apiVersion() >= 7) {
             result.setTopicId(created.topicId());
         }
-        if (context.apiVersion() >= 5 && noteWhetherConfigsAreVisible(context, result)) {
+        if (context.apiVersion() >= 5 && result.topicConfigErrorCode() == Errors.NONE.code()) {
             result.setNumPartitions(created.numPartitions())
                     .setReplicationFactor(created.replicationFactor())
                     .setConfigs(configs(created));

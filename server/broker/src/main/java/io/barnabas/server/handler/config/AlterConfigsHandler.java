@@ -3,7 +3,6 @@ package io.barnabas.server.handler.config;
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import io.barnabas.common.message.AlterConfigsRequestData;
-import io.barnabas.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import io.barnabas.common.message.AlterConfigsResponseData;
 import io.barnabas.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
 import io.barnabas.common.protocol.ApiKeys;
@@ -11,14 +10,12 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.ConfigChanges;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
-import java.util.ArrayList;
+import io.barnabas.server.handler.config.ConfigAlteration.Wanted;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** AlterConfigs 0 to 2: replaces the overrides of topics and brokers. */
@@ -44,27 +41,25 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
 
     @Override
     public void handle(RequestContext context, AlterConfigsRequestData request) {
-        AlterConfigsResponseData response = new AlterConfigsResponseData();
-        List<CompletableFuture<Void>> ends = new ArrayList<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            AlterConfigsResourceResponse result = new AlterConfigsResourceResponse()
-                    .setResourceType(resource.resourceType())
-                    .setResourceName(resource.resourceName());
-            response.responses().add(result);
+        List<Wanted> wanted = forEach(request.resources(), resource -> {
             Map<String, String> replacement = new HashMap<>();
             resource.configs().forEach(config -> replacement.put(config.name(), config.value()));
+            byte type = resource.resourceType();
             String name = resource.resourceName();
-            ends.add(alteration
-                    .alter(
-                            context,
-                            resource.resourceType(),
-                            name,
-                            present -> replace(resource.resourceType(), name, replacement),
-                            request.validateOnly())
-                    .thenAccept(outcome ->
-                            result.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message())));
-        }
-        Futures.allSettled(ends).whenComplete((nothing, failure) -> context.respond(response));
+            return new Wanted(type, name, replacement, present -> replace(type, name, replacement));
+        });
+        alteration.alter(context, wanted, request.validateOnly()).thenAccept(outcomes -> {
+            AlterConfigsResponseData response = new AlterConfigsResponseData();
+            for (int i = 0; i < wanted.size(); i++) {
+                response.responses()
+                        .add(new AlterConfigsResourceResponse()
+                                .setResourceType(wanted.get(i).resourceType())
+                                .setResourceName(wanted.get(i).name())
+                                .setErrorCode(outcomes.get(i).error().code())
+                                .setErrorMessage(outcomes.get(i).message()));
+            }
+            context.respond(response);
+        });
     }
 
     @Override

@@ -6,9 +6,12 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerSecrets;
+import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -26,22 +29,30 @@ public final class ConfigAlteration {
     private final MetadataCache metadataCache;
     private final BrokerSecrets secrets;
     private final Executor slowTasks;
+    private final ConfigPolicy topicPolicy;
+    private final ConfigPolicy brokerPolicy;
 
     /**
      * @param secrets encrypts secrets before they are stored
      * @param slowTasks encrypts, and reads key stores
+     * @param topicPolicy may veto changes of topics; null if there is none
+     * @param brokerPolicy the same for brokers
      */
     public ConfigAlteration(
             int brokerId,
             ConfigStore configStore,
             MetadataCache metadataCache,
             BrokerSecrets secrets,
-            Executor slowTasks) {
+            Executor slowTasks,
+            ConfigPolicy topicPolicy,
+            ConfigPolicy brokerPolicy) {
         this.brokerId = brokerId;
         this.configStore = configStore;
         this.metadataCache = metadataCache;
         this.secrets = secrets;
         this.slowTasks = slowTasks;
+        this.topicPolicy = topicPolicy;
+        this.brokerPolicy = brokerPolicy;
     }
 
     /** The result of changing one resource. */
@@ -50,35 +61,52 @@ public final class ConfigAlteration {
     }
 
     /**
-     * Changes a resource, or only checks whether it could be changed.
+     * The wanted change of one resource.
      *
-     * @param context the client, which needs the permission for it
+     * @param requested the keys and values in the request
      * @param change maps the current overrides to the new ones, or throws the error for the client
-     * @return the outcome; never fails
      */
-    CompletableFuture<Outcome> alter(
-            RequestContext context,
-            byte resourceType,
-            String name,
-            UnaryOperator<Map<String, String>> change,
-            boolean validateOnly) {
-        Errors refusal = ConfigResourceType.forId(resourceType).whyRefused(context, AclOperation.ALTER_CONFIGS, name);
-        if (refusal != Errors.NONE) {
-            return CompletableFuture.completedFuture(new Outcome(refusal, null));
+    record Wanted(
+            byte resourceType, String name, Map<String, String> requested, UnaryOperator<Map<String, String>> change) {}
+
+    /**
+     * Changes resources, or only checks whether they could be changed.
+     *
+     * @param context the client, which needs the permission for each
+     * @return the outcomes in the same order; never fails
+     */
+    CompletableFuture<List<Outcome>> alter(RequestContext context, List<Wanted> all, boolean validateOnly) {
+        List<Errors> refusals = all.stream()
+                .map(wanted -> ConfigResourceType.forId(wanted.resourceType())
+                        .whyRefused(context, AclOperation.ALTER_CONFIGS, wanted.name()))
+                .toList();
+        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            outcomes.add(
+                    refusals.get(i) == Errors.NONE
+                            ? alter(all.get(i), validateOnly)
+                            : CompletableFuture.completedFuture(new Outcome(refusals.get(i), null)));
         }
+        return Futures.allSettled(outcomes)
+                .thenApply(
+                        done -> outcomes.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<Outcome> alter(Wanted wanted, boolean validateOnly) {
         try {
-            ConfigEntity entity = entity(resourceType, name);
+            ConfigEntity entity = entity(wanted.resourceType(), wanted.name());
             CompletableFuture<?> done;
             if (entity == null) {
-                done = CompletableFuture.completedFuture(change.apply(Map.of()));
-            } else if (entity.type().equals(ConfigEntity.TOPICS)) {
-                done = alterTopic(entity, change, validateOnly);
+                done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
+            } else if (entity.type().equals(ConfigEntity.TOPICS) && topicPolicy == null) {
+                done = alterTopic(entity, wanted.change(), validateOnly);
             } else {
-                done = alterBroker(entity, name, change, validateOnly, MAX_ATTEMPTS);
+                done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
             }
-            return done.handle((overrides, failure) -> failure == null ? Outcome.DONE : outcome(name, failure));
+            return done.handle(
+                    (overrides, failure) -> failure == null ? Outcome.DONE : outcome(wanted.name(), failure));
         } catch (ApiException e) {
-            return CompletableFuture.completedFuture(outcome(name, e));
+            return CompletableFuture.completedFuture(outcome(wanted.name(), e));
         }
     }
 
@@ -120,30 +148,38 @@ public final class ConfigAlteration {
         return validateOnly ? configStore.read(entity).thenApply(change) : configStore.alter(entity, change);
     }
 
-    /** Decides before it writes, because the store's thread must not wait for files and ciphers. */
-    private CompletableFuture<Map<String, String>> alterBroker(
-            ConfigEntity entity,
-            String name,
-            UnaryOperator<Map<String, String>> change,
-            boolean validateOnly,
-            int attempts) {
+    /** Decides before it writes, because the store's thread must not wait for files, ciphers and plugins. */
+    private CompletableFuture<Void> decideAndWrite(
+            ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
+        boolean isTopic = entity.type().equals(ConfigEntity.TOPICS);
+        ConfigPolicy policy = isTopic ? topicPolicy : brokerPolicy;
         return configStore
                 .read(entity)
                 .thenComposeAsync(
                         stored -> {
-                            Map<String, String> clear = secrets.decrypt(stored, ignored -> LOG.error("{}", ignored));
-                            Map<String, String> changed = change.apply(clear);
-                            if (validateOnly) {
-                                return CompletableFuture.completedFuture(changed);
-                            }
-                            Map<String, String> encrypted = secrets.encrypt(name, changed, stored, clear);
-                            return configStore
-                                    .alter(entity, present -> present.equals(stored) ? encrypted : present)
-                                    .thenCompose(written -> written.equals(encrypted)
-                                            ? CompletableFuture.completedFuture(written)
-                                            : alterBroker(entity, name, change, false, throwIfLast(entity, attempts)));
+                            Map<String, String> clear =
+                                    isTopic ? stored : secrets.decrypt(stored, ignored -> LOG.error("{}", ignored));
+                            Map<String, String> changed = wanted.change().apply(clear);
+                            Map<String, String> encrypted = isTopic || validateOnly
+                                    ? changed
+                                    : secrets.encrypt(wanted.name(), changed, stored, clear);
+                            CompletableFuture<Void> accepted = policy == null
+                                    ? CompletableFuture.completedFuture(null)
+                                    : policy.check(isTopic, wanted.name(), wanted.requested(), changed);
+                            return validateOnly
+                                    ? accepted
+                                    : accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));
                         },
                         slowTasks);
+    }
+
+    private CompletableFuture<Void> write(
+            ConfigEntity entity, Wanted wanted, Map<String, String> read, Map<String, String> decided, int attempts) {
+        return configStore
+                .alter(entity, present -> present.equals(read) ? decided : present)
+                .thenCompose(written -> written.equals(decided)
+                        ? CompletableFuture.completedFuture(null)
+                        : decideAndWrite(entity, wanted, false, throwIfLast(entity, attempts)));
     }
 
     /** Called after a concurrent change. Returns how many attempts are left. */
@@ -173,7 +209,7 @@ public final class ConfigAlteration {
     private static Outcome outcome(String name, Throwable failure) {
         Throwable cause = Futures.cause(failure);
         Errors error = Errors.forException(failure);
-        if (error == Errors.UNKNOWN_SERVER_ERROR) {
+        if (error == Errors.UNKNOWN_SERVER_ERROR && !(cause instanceof ApiException)) {
             LOG.error("Could not change the configuration of {}", name, cause);
             return new Outcome(error, error.message());
         }

@@ -14,15 +14,15 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.ConfigChanges;
 import io.barnabas.server.config.ConfigOp;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.config.ConfigAlteration.Wanted;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -55,25 +55,28 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler<Incr
     @Override
     public void handle(RequestContext context, IncrementalAlterConfigsRequestData request) {
         Set<Resource> twice = namedTwice(request);
-        IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
-        List<CompletableFuture<Void>> ends = new ArrayList<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            AlterConfigsResourceResponse result = new AlterConfigsResourceResponse()
-                    .setResourceType(resource.resourceType())
-                    .setResourceName(resource.resourceName());
-            response.responses().add(result);
+        List<Wanted> wanted = forEach(request.resources(), resource -> {
+            Map<String, String> requested = new HashMap<>();
+            resource.configs().forEach(config -> requested.put(config.name(), config.value()));
             boolean again = twice.contains(new Resource(resource.resourceType(), resource.resourceName()));
-            ends.add(alteration
-                    .alter(
-                            context,
-                            resource.resourceType(),
-                            resource.resourceName(),
-                            present -> change(resource, present, again, request.validateOnly()),
-                            request.validateOnly())
-                    .thenAccept(outcome ->
-                            result.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message())));
-        }
-        Futures.allSettled(ends).whenComplete((nothing, failure) -> context.respond(response));
+            return new Wanted(
+                    resource.resourceType(),
+                    resource.resourceName(),
+                    requested,
+                    present -> change(resource, present, again, request.validateOnly()));
+        });
+        alteration.alter(context, wanted, request.validateOnly()).thenAccept(outcomes -> {
+            IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
+            for (int i = 0; i < wanted.size(); i++) {
+                response.responses()
+                        .add(new AlterConfigsResourceResponse()
+                                .setResourceType(wanted.get(i).resourceType())
+                                .setResourceName(wanted.get(i).name())
+                                .setErrorCode(outcomes.get(i).error().code())
+                                .setErrorMessage(outcomes.get(i).message()));
+            }
+            context.respond(response);
+        });
     }
 
     @Override

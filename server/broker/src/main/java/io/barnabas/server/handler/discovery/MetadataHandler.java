@@ -20,7 +20,6 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.handler.AutoTopicCreation;
-import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -86,12 +85,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
         }
         // The broker has just started. A short delay is better than a response without brokers and topics.
         waits.await(image -> !image.brokers().isEmpty(), FIRST_UPDATE_WAIT_MS)
-                .thenRun(() -> answer(context, request))
-                .whenComplete((nothing, failure) -> {
-                    if (failure != null) {
-                        context.fail(Futures.cause(failure));
-                    }
-                });
+                .thenRun(() -> context.authorizing(() -> answer(context, request)));
     }
 
     @Override
@@ -223,11 +217,13 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
                 return refused;
             });
         }
-        autoCreation.create(unknown, context.quota()).whenComplete((outcomes, failure) -> {
-            for (Map.Entry<String, Errors> outcome : outcomes.entrySet()) {
-                response.topics().add(topics.failed(outcome.getKey(), outcome.getValue()));
-            }
-            context.respond(response);
-        });
+        autoCreation
+                .create(unknown, context.quota())
+                .thenAccept(outcomes -> context.authorizing(() -> {
+                    for (Map.Entry<String, Errors> outcome : outcomes.entrySet()) {
+                        response.topics().add(topics.failed(outcome.getKey(), outcome.getValue()));
+                    }
+                    context.respond(response);
+                }));
     }
 }

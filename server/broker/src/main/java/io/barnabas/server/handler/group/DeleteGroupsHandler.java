@@ -13,11 +13,14 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
+import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** DeleteGroups 0 to 2, each group by its own shard. */
 public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsRequestData> {
@@ -39,10 +42,12 @@ public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsReq
         List<String> ids = new ArrayList<>(new LinkedHashSet<>(request.groupsNames()));
         ShardResponses<DeletableGroupResult> responses = new ShardResponses<>(
                 ids.size(), answers -> context.respond(new DeleteGroupsResponseData().setResults(answers)));
+        Predicate<String> allowed =
+                Permissions.allowed(context, AclOperation.DELETE, ResourceType.GROUP, ids, Function.identity());
         for (int i = 0; i < ids.size(); i++) {
             int index = i;
             String id = ids.get(i);
-            if (!context.authorize(AclOperation.DELETE, ResourceType.GROUP, id)) {
+            if (!allowed.test(id)) {
                 responses.set(index, failed(id, Errors.GROUP_AUTHORIZATION_FAILED));
                 continue;
             }

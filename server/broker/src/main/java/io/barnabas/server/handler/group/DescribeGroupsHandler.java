@@ -43,11 +43,13 @@ public final class DescribeGroupsHandler implements RequestHandler<DescribeGroup
                 responses.set(index, failed(id, Errors.GROUP_AUTHORIZATION_FAILED));
                 continue;
             }
+            boolean withOperations = request.includeAuthorizedOperations();
+            int operations = withOperations ? context.authorizedOperations(ResourceType.GROUP, id) : 0;
             coordinator.read(
                     id,
                     shard -> shard.describeGroup(from, id, group -> {
-                        if (request.includeAuthorizedOperations() && group.errorCode() == Errors.NONE.code()) {
-                            group.setAuthorizedOperations(context.authorizedOperations(ResourceType.GROUP, id));
+                        if (withOperations && group.errorCode() == Errors.NONE.code()) {
+                            group.setAuthorizedOperations(operations);
                         }
                         responses.set(index, group);
                     }),

@@ -33,7 +33,8 @@ public final class ListGroupsHandler implements RequestHandler<ListGroupsRequest
     public void handle(RequestContext context, ListGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         coordinator.<List<ListedGroup>>runAll(
-                (shard, reply) -> shard.listGroups(from, request, reply), (error, answers) -> {
+                (shard, reply) -> shard.listGroups(from, request, reply),
+                (error, answers) -> context.authorizing(() -> {
                     List<ListedGroup> groups = new ArrayList<>();
                     for (List<ListedGroup> answer : answers) {
                         if (answer != null) {
@@ -47,7 +48,7 @@ public final class ListGroupsHandler implements RequestHandler<ListGroupsRequest
                     context.respond(new ListGroupsResponseData()
                             .setErrorCode(error.code())
                             .setGroups(groups));
-                });
+                }));
     }
 
     @Override

@@ -63,27 +63,18 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
             fetchFromStore(context, request);
             return;
         }
-        if (context.apiVersion() < FIRST_BATCHED_VERSION) {
-            fetch(
-                    context,
-                    onlyGroup(request),
-                    request.requireStable(),
-                    group -> context.respond(
-                            group.errorCode() == Errors.NONE.code()
-                                    ? oneGroup(group, context.apiVersion())
-                                    : errorResponse(
-                                            request, context.apiVersion(), Errors.forCode(group.errorCode()), null)));
-            return;
-        }
-        List<OffsetFetchRequestGroup> groups = request.groups();
+        boolean isBatched = context.apiVersion() >= FIRST_BATCHED_VERSION;
+        List<VisibleOffsets> groups = forEach(
+                isBatched ? request.groups() : List.of(onlyGroup(request)),
+                group -> new VisibleOffsets(context, group));
         if (groups.size() == 1) {
             fetch(
                     context,
                     groups.get(0),
                     request.requireStable(),
-                    group -> context.respond(new OffsetFetchResponseData().setGroups(List.of(group))));
+                    found -> respond(context, request, groups, List.of(found)));
         } else {
-            manyGroups.begin(() -> answerMany(context, request));
+            manyGroups.begin(() -> answerMany(context, request, groups));
         }
     }
 
@@ -124,13 +115,19 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
         }
     }
 
-    private void answerMany(RequestContext context, OffsetFetchRequestData request) {
-        List<OffsetFetchRequestGroup> groups = request.groups();
+    private void answerMany(RequestContext context, OffsetFetchRequestData request, List<VisibleOffsets> groups) {
         ShardResponses<OffsetFetchResponseGroup> responses = new ShardResponses<>(groups.size(), answers -> {
-            context.respond(new OffsetFetchResponseData().setGroups(answers));
+            // A plugin may take long to filter the response. Other requests must not wait for it.
+            boolean waitsForPlugin = context.authorizer().mayBlock();
+            if (!waitsForPlugin) {
+                respond(context, request, groups, answers);
+            }
             try {
                 // The event loop encodes the response, so this task runs after the encoding.
                 context.executor().execute(manyGroups::end);
+                if (waitsForPlugin) {
+                    respond(context, request, groups, answers);
+                }
             } catch (RejectedExecutionException e) {
                 LOG.debug("The next request for many groups is not answered: this broker is shutting down");
             }
@@ -143,22 +140,40 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
 
     private void fetch(
             RequestContext context,
-            OffsetFetchRequestGroup group,
+            VisibleOffsets group,
             boolean requireStable,
             Consumer<OffsetFetchResponseGroup> reply) {
-        Consumer<Errors> refuse = error -> reply.accept(
-                new OffsetFetchResponseGroup().setGroupId(group.groupId()).setErrorCode(error.code()));
-        if (!context.authorize(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId())) {
+        String groupId = group.requested().groupId();
+        Consumer<Errors> refuse = error ->
+                reply.accept(new OffsetFetchResponseGroup().setGroupId(groupId).setErrorCode(error.code()));
+        if (!group.isGroupVisible()) {
             refuse.accept(Errors.GROUP_AUTHORIZATION_FAILED);
             return;
         }
-        VisibleOffsets visible = new VisibleOffsets(context, group);
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
-        coordinator.read(
-                group.groupId(),
-                shard -> shard.fetchOffsets(
-                        from, visible.requested(), requireStable, found -> reply.accept(visible.response(found))),
-                refuse);
+        coordinator.read(groupId, shard -> shard.fetchOffsets(from, group.requested(), requireStable, reply), refuse);
+    }
+
+    private void respond(
+            RequestContext context,
+            OffsetFetchRequestData request,
+            List<VisibleOffsets> groups,
+            List<OffsetFetchResponseGroup> found) {
+        context.authorizing(() -> {
+            List<OffsetFetchResponseGroup> visible = new ArrayList<>(found.size());
+            for (int i = 0; i < found.size(); i++) {
+                visible.add(groups.get(i).response(found.get(i)));
+            }
+            short version = context.apiVersion();
+            if (version >= FIRST_BATCHED_VERSION) {
+                context.respond(new OffsetFetchResponseData().setGroups(visible));
+            } else if (visible.get(0).errorCode() == Errors.NONE.code()) {
+                context.respond(oneGroup(visible.get(0), version));
+            } else {
+                context.respond(errorResponse(
+                        request, version, Errors.forCode(visible.get(0).errorCode()), null));
+            }
+        });
     }
 
     private static OffsetFetchRequestGroup onlyGroup(OffsetFetchRequestData request) {

@@ -23,12 +23,14 @@ final class VisibleOffsets {
     private static final long NO_OFFSET = -1;
 
     private final RequestContext context;
+    private final boolean isGroupVisible;
     private final OffsetFetchRequestGroup requested;
     private final List<OffsetFetchResponseTopics> refused = new ArrayList<>(0);
 
     VisibleOffsets(RequestContext context, OffsetFetchRequestGroup group) {
         this.context = context;
-        if (!Permissions.areChecked(context) || group.topics() == null) {
+        this.isGroupVisible = context.authorize(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId());
+        if (!isGroupVisible || !Permissions.areChecked(context) || group.topics() == null) {
             this.requested = group;
             return;
         }
@@ -44,6 +46,11 @@ final class VisibleOffsets {
                 refused.add(refused(topic));
             }
         }
+    }
+
+    /** Whether the client may describe the group. */
+    boolean isGroupVisible() {
+        return isGroupVisible;
     }
 
     /** The request without the topics that are refused. */

@@ -182,6 +182,8 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         private final FetchContext fetch;
         private final Object access;
         private final Map<String, Boolean> mayRead = new HashMap<>();
+        private boolean mayAsk = true;
+
         /** The active partitions that the client may not read. */
         private List<FetchPartition> refused = List.of();
 
@@ -203,6 +205,14 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 refused = active;
                 return List.of();
             }
+            if (!mayAsk) {
+                // The topics that another request has added to the session during the wait stay active for the next
+                // one.
+                active.removeIf(partition -> partition.topic() != null && !mayRead.containsKey(partition.topic()));
+            }
+            // A plugin is asked only before the wait. It has no version of its rules, so all partitions are active
+            // then.
+            mayAsk = !context.authorizer().mayBlock();
             // Each topic is checked once per request, also if it becomes active during the wait.
             Predicate<String> allowed = Permissions.allowed(
                     context,

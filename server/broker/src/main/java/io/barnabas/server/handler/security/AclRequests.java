@@ -4,9 +4,9 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.AclStore;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.security.AclAdmin;
 
 /** Checks that DescribeAcls, CreateAcls and DeleteAcls have in common. */
 final class AclRequests {
@@ -17,11 +17,11 @@ final class AclRequests {
      *
      * @throws ApiException CLUSTER_AUTHORIZATION_FAILED if it may not, SECURITY_DISABLED without an authorizer
      */
-    static AclStore storeFor(RequestContext context, AclOperation operation) {
+    static AclAdmin aclsFor(RequestContext context, AclOperation operation) {
         Permissions.requireCluster(context, operation);
         // Apache's broker has two texts for this.
         String disabled = "No Authorizer is configured" + (operation == AclOperation.DESCRIBE ? " on the broker" : ".");
-        return context.authorizer().aclStore().orElseThrow(() -> new ApiException(Errors.SECURITY_DISABLED, disabled));
+        return context.authorizer().acls().orElseThrow(() -> new ApiException(Errors.SECURITY_DISABLED, disabled));
     }
 
     /** @throws ApiException INVALID_REQUEST if the filter has numbers of a later release */

@@ -31,10 +31,12 @@ public final class CreateAclsHandler implements RequestHandler<CreateAclsRequest
 
     @Override
     public void handle(RequestContext context, CreateAclsRequestData request) {
-        List<CompletableFuture<Void>> outcomes = AclRequests.storeFor(context, AclOperation.ALTER)
-                .create(request.creations().stream()
-                        .map(CreateAclsHandler::binding)
-                        .toList());
+        List<CompletableFuture<Void>> outcomes = AclRequests.aclsFor(context, AclOperation.ALTER)
+                .create(
+                        context,
+                        request.creations().stream()
+                                .map(CreateAclsHandler::binding)
+                                .toList());
         Futures.allSettled(outcomes)
                 .thenRun(() -> context.respond(
                         new CreateAclsResponseData().setResults(forEach(outcomes, CreateAclsHandler::result))));

@@ -24,6 +24,7 @@ import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** DeleteAcls 0 to 3. Answers when this broker does not apply the ACLs any more. */
 public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequestData> {
@@ -34,17 +35,11 @@ public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequest
 
     @Override
     public void handle(RequestContext context, DeleteAclsRequestData request) {
-        AclRequests.storeFor(context, AclOperation.ALTER)
-                .delete(request.filters().stream()
-                        .map(DeleteAclsHandler::filter)
-                        .toList())
-                .whenComplete((deletions, thrown) -> {
-                    if (thrown == null) {
-                        context.respond(response(request, deletions));
-                    } else {
-                        context.fail(Futures.cause(thrown));
-                    }
-                });
+        List<CompletableFuture<List<Deletion>>> outcomes = AclRequests.aclsFor(context, AclOperation.ALTER)
+                .delete(context, forEach(request.filters(), DeleteAclsHandler::filter));
+        Futures.allSettled(outcomes)
+                .thenRun(() -> context.respond(
+                        new DeleteAclsResponseData().setFilterResults(forEach(outcomes, DeleteAclsHandler::result))));
     }
 
     private static AclBindingFilter filter(DeleteAclsFilter filter) {
@@ -60,13 +55,15 @@ public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequest
                         AclPermissionType.forCode(filter.permissionType()))));
     }
 
-    private static DeleteAclsResponseData response(DeleteAclsRequestData request, List<Deletion> deletions) {
-        List<DeleteAclsFilterResult> results =
-                forEach(request.filters(), filter -> new DeleteAclsFilterResult().setErrorMessage(null));
-        for (Deletion deletion : deletions) {
-            results.get(deletion.filter()).matchingAcls().add(matchingAcl(deletion));
-        }
-        return new DeleteAclsResponseData().setFilterResults(results);
+    private static DeleteAclsFilterResult result(CompletableFuture<List<Deletion>> outcome) {
+        return outcome.handle((deletions, thrown) -> thrown == null
+                        ? new DeleteAclsFilterResult()
+                                .setErrorMessage(null)
+                                .setMatchingAcls(forEach(deletions, DeleteAclsHandler::matchingAcl))
+                        : new DeleteAclsFilterResult()
+                                .setErrorCode(Errors.forException(thrown).code())
+                                .setErrorMessage(Futures.cause(thrown).getMessage()))
+                .join();
     }
 
     private static DeleteAclsMatchingAcl matchingAcl(Deletion deletion) {

@@ -43,7 +43,7 @@ public final class DescribeAclsHandler implements RequestHandler<DescribeAclsReq
                         AclPermissionType.forCode(request.permissionType())));
         Map<ResourcePattern, DescribeAclsResource> resources = new LinkedHashMap<>();
         for (AclBinding acl :
-                AclRequests.storeFor(context, AclOperation.DESCRIBE).acls().matching(AclRequests.known(filter))) {
+                AclRequests.aclsFor(context, AclOperation.DESCRIBE).describe(AclRequests.known(filter))) {
             resources
                     .computeIfAbsent(acl.pattern(), DescribeAclsHandler::resource)
                     .acls()

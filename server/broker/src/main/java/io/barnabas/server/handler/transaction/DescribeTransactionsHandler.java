@@ -35,7 +35,8 @@ public final class DescribeTransactionsHandler implements RequestHandler<Describ
         List<String> ids = request.transactionalIds();
         ShardResponses<TransactionState> responses = new ShardResponses<>(
                 ids.size(),
-                states -> context.respond(new DescribeTransactionsResponseData().setTransactionStates(states)));
+                states -> context.authorizing(() -> context.respond(new DescribeTransactionsResponseData()
+                        .setTransactionStates(forEach(states, state -> withoutHiddenTopics(context, state))))));
         for (int i = 0; i < ids.size(); i++) {
             int index = i;
             String id = ids.get(i);
@@ -46,7 +47,7 @@ public final class DescribeTransactionsHandler implements RequestHandler<Describ
             } else {
                 coordinator.run(
                         id,
-                        shard -> shard.describe(id, state -> responses.set(index, withoutHiddenTopics(context, state))),
+                        shard -> shard.describe(id, state -> responses.set(index, state)),
                         error -> responses.set(index, failed(id, error)));
             }
         }

@@ -36,7 +36,7 @@ public final class ListTransactionsHandler implements RequestHandler<ListTransac
                 coordinator.nowMs(), request.stateFilters(), request.producerIdFilters(), request.durationFilter());
         coordinator.list(
                 filter,
-                (error, listed) -> context.respond(new ListTransactionsResponseData()
+                (error, listed) -> context.authorizing(() -> context.respond(new ListTransactionsResponseData()
                         .setErrorCode(error.code())
                         .setUnknownStateFilters(filter.unknownStates())
                         .setTransactionStates(listed.stream()
@@ -44,7 +44,7 @@ public final class ListTransactionsHandler implements RequestHandler<ListTransac
                                         AclOperation.DESCRIBE,
                                         ResourceType.TRANSACTIONAL_ID,
                                         transaction.transactionalId()))
-                                .toList())));
+                                .toList()))));
     }
 
     @Override

@@ -240,7 +240,7 @@ class LogCleanerTest {
         cleaner.cleanOnce();
         assertEquals(Set.of(TP), cleaner.uncleanablePartitions());
         String dir = bad.logDir().path().toString();
-        assertEquals(1L, value(ofManager("uncleanable-partitions-count").with("logDirectory", dir)));
+        assertEquals(1, value(ofManager("uncleanable-partitions-count").with("logDirectory", dir)));
         assertEquals(before, value(ofManager("uncleanable-bytes").with("logDirectory", dir)));
         assertEquals(before, bad.size());
         assertTrue(good.size() < goodBefore / 2, "the other one was cleaned: " + good.size());

@@ -1,0 +1,2 @@
+/** Adapters for the plugins that take part in requests: authorizers, policies and quota callbacks. */
+package io.barnabas.plugins.requests;
