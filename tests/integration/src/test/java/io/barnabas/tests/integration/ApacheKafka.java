@@ -32,10 +32,19 @@ public final class ApacheKafka {
                 "-Xmx256m",
                 "-Dlog4j.configuration=file:" + log4j,
                 "-cp",
-                module.resolve("target/libs") + "/*",
+                module.resolve("target/libs") + "/*" + classPath(prefix),
                 mainClass));
         command.addAll(List.of(arguments));
         return RunningProcess.start("apache-" + name, work, Map.of(), command);
+    }
+
+    /** Like Apache's scripts, this honours a CLASSPATH that the words before the command set. */
+    private static String classPath(List<String> prefix) {
+        return prefix.stream()
+                .filter(word -> word.startsWith("CLASSPATH="))
+                .map(word -> word.replaceFirst("CLASSPATH=", ":"))
+                .findAny()
+                .orElse("");
     }
 
     /** A logging configuration that puts everything on the console. */

@@ -63,6 +63,10 @@ public final class BrokerOfProduct implements AutoCloseable {
         return cluster.brokerPort;
     }
 
+    public RunningProcess process() {
+        return broker;
+    }
+
     public long pid() {
         return broker.pid();
     }

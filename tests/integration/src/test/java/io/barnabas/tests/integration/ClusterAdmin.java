@@ -36,7 +36,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /** Creates the client with additional settings. */
-    ClusterAdmin(BrokerCluster cluster, Map<String, String> further) {
+    public ClusterAdmin(BrokerCluster cluster, Map<String, String> further) {
         this.cluster = cluster;
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "bootstrap.servers", cluster.bootstrap(),

@@ -1,27 +1,18 @@
 package io.barnabas.tests.integration;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,10 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("rolls")
 class SecuredRollIT {
-    private static final int PARTITIONS = 6;
-    private static final int PER_SECOND = 300;
-    private static final String TOPIC = "orders";
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
 
@@ -53,40 +40,16 @@ class SecuredRollIT {
             try (BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, places, settings(security)))
                             .start(Product.APACHE);
                     ClusterAdmin admin = new ClusterAdmin(cluster, client(security, "admin"))) {
-                admin.create(TOPIC, PARTITIONS, 3, Map.of());
+                admin.create(SecuredRoll.TOPIC, SecuredRoll.PARTITIONS, 3, Map.of());
                 allowAlice(admin);
-                roll(cluster, admin, security);
+                SecuredRoll.run(cluster, admin, client(security, "alice"), client(security, "mallory"));
             }
         }
-    }
-
-    private void roll(BrokerCluster cluster, ClusterAdmin admin, TestSecurity security) {
-        Map<String, String> alice = client(security, "alice");
-        try (SteadyProducer orders = new SteadyProducer(
-                        RecordSink.apache(cluster.bootstrap(), alice), TOPIC, PARTITIONS, PER_SECOND);
-                Intruder mallory = new Intruder(cluster.bootstrap(), client(security, "mallory"))) {
-            orders.awaitMore(PER_SECOND, cluster);
-            for (Product kind : List.of(Product.BARNABAS, Product.APACHE)) {
-                for (ClusterBroker broker : cluster.brokers()) {
-                    assertEquals(143, broker.terminate(), cluster::state);
-                    broker.start(kind);
-                    admin.awaitInSync(TOPIC, 3);
-                    admin.electPreferred(TOPIC);
-                    orders.awaitMore(PER_SECOND, cluster);
-                    mallory.awaitRefusals(3);
-                }
-            }
-            Ledger ledger = orders.finish();
-            assertEquals(List.of(), ledger.failures(), cluster::state);
-            ledger.assertHeldBy(Events.read(cluster.bootstrap(), TOPIC, alice));
-            assertEquals(0, mallory.admitted(), "records without permission");
-        }
-        cluster.assertNoErrorsOfOurs();
     }
 
     private static void allowAlice(ClusterAdmin admin) {
         AclBinding all = new AclBinding(
-                new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
+                new ResourcePattern(ResourceType.TOPIC, SecuredRoll.TOPIC, PatternType.LITERAL),
                 new AccessControlEntry("User:alice", "*", AclOperation.ALL, AclPermissionType.ALLOW));
         try {
             admin.admin().createAcls(List.of(all)).all().get();
@@ -126,57 +89,5 @@ class SecuredRollIT {
                         "env",
                         "JDK_JAVA_OPTIONS=-Djava.security.auth.login.config=" + jaas
                                 + " -Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider"));
-    }
-
-    /** Writes records without permission until it is closed. */
-    private static final class Intruder implements AutoCloseable {
-        private final KafkaProducer<String, String> producer;
-        private final Thread thread = new Thread(this::run, "intruder");
-        private volatile boolean stopping;
-        private volatile int refused;
-        private volatile int admitted;
-
-        Intruder(String bootstrap, Map<String, String> client) {
-            Map<String, Object> settings = new HashMap<>(client);
-            settings.put("bootstrap.servers", bootstrap);
-            settings.put("max.block.ms", "5000");
-            settings.put("delivery.timeout.ms", "10000");
-            settings.put("request.timeout.ms", "5000");
-            this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-            thread.setDaemon(true);
-            thread.start();
-        }
-
-        @SuppressWarnings("NonAtomicOperationOnVolatileField") // Only this thread writes.
-        private void run() {
-            while (!stopping) {
-                try {
-                    producer.send(new ProducerRecord<>(TOPIC, "stolen")).get();
-                    admitted++;
-                } catch (ExecutionException e) {
-                    boolean denied = e.getCause() instanceof TopicAuthorizationException;
-                    refused += denied ? 1 : 0;
-                } catch (InterruptedException e) {
-                    return;
-                }
-            }
-        }
-
-        void awaitRefusals(int more) {
-            int goal = refused + more;
-            Await.until("the intruder is refused", Duration.ofSeconds(60), () -> refused >= goal);
-            assertTrue(thread.isAlive());
-        }
-
-        int admitted() {
-            return admitted;
-        }
-
-        @Override
-        public void close() {
-            stopping = true;
-            thread.interrupt();
-            producer.close(Duration.ZERO);
-        }
     }
 }

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Certificates, users and settings of a secured cluster. The password of each user is {@code NAME-secret}. */
-final class TestSecurity {
+public final class TestSecurity {
     private final TestCertificates certificates;
     private final Path keyStore;
     private final Path trustStore;
 
     /** @param work a folder for the files */
-    TestSecurity(Path work) {
+    public TestSecurity(Path work) {
         try {
             certificates = new TestCertificates(Files.createDirectories(work.resolve("certificates")))
                     .issue("broker", "CN=broker", "localhost", "127.0.0.1")
@@ -43,7 +43,7 @@ final class TestSecurity {
     }
 
     /** TLS settings of a broker. */
-    List<String> brokerTls() {
+    public List<String> brokerTls() {
         return List.of(
                 "ssl.keystore.location=" + keyStore,
                 "ssl.keystore.type=PKCS12",
@@ -61,7 +61,7 @@ final class TestSecurity {
     }
 
     /** Settings of a client that trusts the brokers. */
-    Map<String, String> tlsClient() {
+    public Map<String, String> tlsClient() {
         return new HashMap<>(Map.of(
                 "security.protocol",
                 "SSL",
@@ -74,7 +74,7 @@ final class TestSecurity {
     }
 
     /** Settings of a client with a certificate. */
-    Map<String, String> certifiedClient() {
+    public Map<String, String> certifiedClient() {
         try {
             Map<String, String> settings = tlsClient();
             settings.put(

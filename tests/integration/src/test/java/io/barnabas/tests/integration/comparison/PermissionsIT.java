@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clients with single permissions get the same answers from Apache Kafka's broker and from ours, to every API in every
@@ -24,18 +25,21 @@ class PermissionsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
 
-    @Test
-    void shouldRequireThePermissionsThatApacheRequires() {
-        CompletableFuture<Map<String, String>> apache = CompletableFuture.supplyAsync(() -> answers(Product.APACHE));
-        CompletableFuture<Map<String, String>> ours = CompletableFuture.supplyAsync(() -> answers(Product.BARNABAS));
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka.security.authorizer.AclAuthorizer", "com.example.plugins.PrefixAuthorizer"})
+    void shouldRequireThePermissionsThatApacheRequires(String authorizer) {
+        CompletableFuture<Map<String, String>> apache =
+                CompletableFuture.supplyAsync(() -> answers(Product.APACHE, authorizer));
+        CompletableFuture<Map<String, String>> ours =
+                CompletableFuture.supplyAsync(() -> answers(Product.BARNABAS, authorizer));
         CompletableFuture.allOf(apache, ours).join();
         List<String> differences = PermissionMatrix.differences(apache.join(), ours.join());
         assertTrue(
                 differences.isEmpty(), () -> differences.size() + " differences:\n" + String.join("\n", differences));
     }
 
-    private Map<String, String> answers(Product product) {
-        try (SecuredSide side = SecuredSide.started(product, work)) {
+    private Map<String, String> answers(Product product, String authorizer) {
+        try (SecuredSide side = SecuredSide.started(product, work, authorizer)) {
             Map<String, Uuid> topicIds = Map.of("t", side.create("t"), "hidden", side.create("hidden"));
             side.prepareCoordinators();
             PermissionMatrix.CLIENTS.forEach(client -> side.allow(PermissionMatrix.acls(client)));

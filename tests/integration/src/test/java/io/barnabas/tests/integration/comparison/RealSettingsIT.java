@@ -10,6 +10,7 @@ import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.LocalCluster;
 import io.barnabas.tests.integration.Product;
 import io.barnabas.tests.integration.RunningProcess;
+import io.barnabas.tests.integration.plugins.PluginJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ class RealSettingsIT {
             System.getProperty("comparison.settings", "1-12").split("-");
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String STARTED = "started (kafka.server.KafkaServer)";
+    private static final String TEST_CLASSES =
+            Installation.HOME.resolve("tests/integration/target/test-classes").toString();
     private static final Pattern REFUSED_SETTING = Pattern.compile("fatal exception: ([a-z.]+)=");
 
     /** What Apache's start scripts make of the variables. Maven Central has only Apache's jars. */
@@ -74,6 +77,9 @@ class RealSettingsIT {
         settings.lines.add("broker.id=1");
         settings.lines.add("zookeeper.connect=" + cluster.zooKeeperAddress() + "/" + name);
         Path file = Files.write(place.resolve("server.properties"), settings.lines);
+        if (settings.lines.stream().anyMatch(line -> line.endsWith(RealSettings.Policy.class.getName()))) {
+            settings.environment.putAll(PluginJars.environment(place, TEST_CLASSES));
+        }
         RunningProcess broker = product == Product.APACHE
                 ? startApache(place, settings.environment, file)
                 : Installation.start(place, settings.environment, "kafka-server-start.sh", file.toString());
@@ -99,12 +105,7 @@ class RealSettingsIT {
                 "-XX:TieredStopAtLevel=1",
                 "-Dlog4j.configuration=file:" + ApacheKafka.log4j(place, "broker"),
                 "-cp",
-                Installation.HOME.resolve("tests/apache-kafka/target/libs") + "/*:"
-                        + RealSettings.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .getPath(),
+                Installation.HOME.resolve("tests/apache-kafka/target/libs") + "/*:" + TEST_CLASSES,
                 "kafka.Kafka",
                 file.toString());
         return RunningProcess.start("apache-broker", place, environment, command);

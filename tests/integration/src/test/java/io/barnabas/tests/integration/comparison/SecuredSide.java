@@ -6,6 +6,7 @@ import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Product;
 import io.barnabas.tests.integration.WireClient;
+import io.barnabas.tests.integration.plugins.PluginJars;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,8 @@ final class SecuredSide implements AutoCloseable {
                 jaas("")));
     }
 
-    static SecuredSide started(Product product, Path work) {
+    /** @param authorizer Apache's class, or one of our example plugins */
+    static SecuredSide started(Product product, Path work, String authorizer) {
         Path place = work.resolve(product.name().toLowerCase(Locale.ROOT));
         if (!place.toFile().mkdir()) {
             throw new IllegalStateException(place + " cannot be made");
@@ -74,6 +76,7 @@ final class SecuredSide implements AutoCloseable {
         return new SecuredSide(BrokerOfProduct.start(
                 product,
                 place,
+                authorizer.startsWith("kafka.") ? Map.of() : PluginJars.examples(place),
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1",
                 "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT",
@@ -81,7 +84,7 @@ final class SecuredSide implements AutoCloseable {
                 "sasl.enabled.mechanisms=PLAIN",
                 "sasl.mechanism.inter.broker.protocol=PLAIN",
                 "listener.name.plaintext.plain.sasl.jaas.config=" + jaas(users.toString()),
-                "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
+                "authorizer.class.name=" + authorizer,
                 "super.users=User:" + ADMIN,
                 "delegation.token.secret.key=key"));
     }
@@ -135,6 +138,10 @@ final class SecuredSide implements AutoCloseable {
     ByteBuffer ask(String user, short api, short version, ByteBuffer request) {
         ApiMessage message = ApiKeys.forId(api).messageType.newRequest();
         message.read(new ByteBufferAccessor(request), version);
+        if (ApiKeys.forId(api).clusterAction && connections.containsKey(user)) {
+            // Barnabas drops a controller's request if a newer connection has sent one with the same epoch.
+            connections.remove(user).close();
+        }
         try {
             return MessageUtil.toByteBuffer(connection(user).ask(message, version), version);
         } catch (UncheckedIOException e) {

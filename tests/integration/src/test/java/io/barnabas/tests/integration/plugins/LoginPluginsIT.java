@@ -1,0 +1,100 @@
+package io.barnabas.tests.integration.plugins;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.barnabas.tests.integration.Await;
+import io.barnabas.tests.integration.ClusterAdmin;
+import io.barnabas.tests.integration.Product;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Test;
+
+/** Login plugins in Barnabas, with the checks that only it passes. */
+class LoginPluginsIT extends LoginPluginChecks {
+    @Override
+    Product product() {
+        return Product.BARNABAS;
+    }
+
+    @Test
+    void shouldServeOtherListenersWhileTheHandlerOfAnAddedOneHangs() throws Exception {
+        // Given
+        String listeners = listeners(cluster.broker(1));
+        setListeners(listeners + ",EXTRA://127.0.0.1:" + port(1, "EXTRA"));
+        Await.until("the listener accepts a login", LIMIT, () -> {
+            try {
+                return answerTo("EXTRA", "PLAIN", "\0nameless\0nameless-extra").errorCode() == 0;
+            } catch (ConnectException e) {
+                return false;
+            }
+        });
+
+        // When both of its threads hang
+        assertThrows(EOFException.class, () -> answerTo("EXTRA", "PLAIN", "\0hangs\0x"));
+        assertThrows(EOFException.class, () -> answerTo("EXTRA", "PLAIN", "\0hangs\0x"));
+
+        // Then
+        awaitLog("The plugin " + EXAMPLES + "DirectoryPlainHandler did not answer within 2000 ms");
+        assertEquals("bob@plain", nameOf("BUILTIN", "PLAIN", "username=bob password=file"));
+        assertEquals(0, answerTo("DIRECTORY", "PLAIN", "\0bob\0bob-directory").errorCode());
+        setListeners(listeners);
+        Await.until("the handler is closed", LIMIT, () -> Files.exists(work.resolve("closed")));
+    }
+
+    private void setListeners(String listeners) {
+        try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
+            AlterConfigOp change = new AlterConfigOp(new ConfigEntry("listeners", listeners), AlterConfigOp.OpType.SET);
+            ClusterAdmin.get(admin.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.BROKER, "1"), List.of(change)))
+                    .all());
+        }
+    }
+
+    private void awaitLog(String text) {
+        cluster.broker(1).process().awaitLine(text, LIMIT);
+    }
+
+    @Test
+    void shouldNameThePluginThatThrows() throws IOException {
+        answerTo("DIRECTORY", "PLAIN", "\0throws\0x");
+        assertThrows(EOFException.class, () -> answerTo("DIRECTORY", "PLAIN", "\0nameless\0nameless-directory"));
+
+        awaitLog(EXAMPLES + "DirectoryPlainHandler failed: java.lang.IllegalStateException: The directory is down");
+        awaitLog(EXAMPLES + "TeamPrincipalBuilder failed: java.lang.IllegalStateException: This user has no team");
+    }
+
+    @Test
+    void shouldUseTheHandlersAndTheBuilderForHttp() throws IOException {
+        assertEquals(200, httpStatus(1, "root:root-directory"));
+        assertEquals(403, httpStatus(1, "root:root-scram"), "root@scram is no super user");
+        assertEquals(401, httpStatus(1, "bob:file"));
+        assertEquals(503, httpStatus(1, "nameless:nameless-directory"));
+        assertEquals(200, httpStatus(2, ""), "ANONYMOUS@guests is a super user");
+    }
+
+    private int httpStatus(int broker, String login) throws IOException {
+        URI page = URI.create("http://127.0.0.1:" + port(broker, "HTTP") + "/metrics");
+        HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
+        try {
+            connection.setReadTimeout((int) LIMIT.toMillis());
+            connection.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Third-party plugins in brokers of both kinds. Our own examples are in {@code tests/plugins}. */
+package io.barnabas.tests.integration.plugins;
