@@ -159,8 +159,9 @@ class Product:
         self.port = free_port()
         self.broker = None
         self.client_settings = {}
-        # Only our start script reads CLASSPATH.
+        # Only our broker gets the optional jars.
         self.optional_jars = []
+        self.plugin_jars = []
 
     def write_properties(self, zookeeper, chroot=None, extra=""):
         shipped = (self.home / "config" / "server.properties").read_text()
@@ -194,7 +195,7 @@ class Product:
         shutil.rmtree(self.work / "data", ignore_errors=True)
 
     def env(self):
-        return {"LOG_DIR": str(self.work / "logs"), "CLASSPATH": ":".join(map(str, self.optional_jars))}
+        return {"LOG_DIR": str(self.work / "logs"), "CLASSPATH": ":".join(map(str, self.optional_jars + self.plugin_jars))}
 
     def topics_command(self, *arguments):
         return [*self.tool_command("kafka-topics", "org.apache.kafka.tools.TopicCommand"), "--bootstrap-server",
@@ -224,7 +225,8 @@ class Apache(Product):
 
     def java(self, heap, log4j):
         return ["java", *heap, *APACHE_JVM, f"-Dkafka.logs.dir={self.work}/logs",
-                f"-Dlog4j.configuration=file:{self.work}/{log4j}", "-cp", self.class_path]
+                f"-Dlog4j.configuration=file:{self.work}/{log4j}", "-cp",
+                ":".join(map(str, [self.class_path, *self.plugin_jars]))]
 
     def broker_command(self):
         return [*self.java(["-Xmx1G", "-Xms1G"], "log4j.properties"), "kafka.Kafka", self.work / "server.properties"]

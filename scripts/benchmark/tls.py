@@ -64,16 +64,16 @@ def run(bench, work, zookeeper):
     for label, topic, jars in (("TLS", "tls", []), ("TLS with BoringSSL", "boringssl", fetch_boringssl(work))):
         for listener in bench.products:
             listener.restart(zookeeper, jars)
-        measure(bench, label, topic)
+        measure(bench, plain, label, topic)
     bench.products = plain
 
 
-def measure(bench, label, topic):
+def measure(bench, products, label, topic):
     def labelled(figures):
         return {f"{label}: {name}": value for name, value in figures.items()}
 
-    for listener in bench.products:
-        loads.create_topic(listener.product, topic, 4)
+    for product in products:
+        loads.create_topic(product, topic, 4)
     records = bench.options.megabytes * 1_000_000 // 1024
     bench.note(f"{label}: produce and consume 1024 B, {records} records a round")
     bench.rounds(lambda listener, _: labelled(loads.produce(listener, bench.loader, topic, "all", 1024, records)), warm_up=2)
