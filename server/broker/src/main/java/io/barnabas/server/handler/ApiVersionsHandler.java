@@ -41,6 +41,11 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
     }
 
     @Override
+    public short maxVersion() {
+        return 4;
+    }
+
+    @Override
     public void handle(RequestContext context, ApiVersionsRequestData request) {
         short version = context.apiVersion();
         if (version < minVersion() || version > maxVersion()) {

@@ -29,14 +29,11 @@ public interface RequestHandler<Q extends ApiMessage> {
 
     /** The oldest version served. */
     default short minVersion() {
-        return apiKey().oldestVersion();
+        return 0;
     }
 
-    /** The newest version served; never one the spec calls unstable. */
-    default short maxVersion() {
-        short latest = apiKey().latestVersion();
-        return apiKey().messageType.latestVersionUnstable() ? (short) (latest - 1) : latest;
-    }
+    /** The newest version served. Each handler states it, so that a newer specification advertises nothing by itself. */
+    short maxVersion();
 
     /**
      * Whether the connection's next request may start as soon as {@link #handle} has returned, before this one is answered.

@@ -206,6 +206,11 @@ final class TestSocketServer implements AutoCloseable {
     private record TestHandler(ApiKeys apiKey, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body)
             implements RequestHandler<ApiMessage> {
         @Override
+        public short maxVersion() {
+            return apiKey.latestVersion();
+        }
+
+        @Override
         public boolean pipelined(ApiMessage request) {
             return pipelined;
         }

@@ -52,6 +52,11 @@ class SaslFuzzTest {
         }
 
         @Override
+        public short maxVersion() {
+            return apiKey().latestVersion();
+        }
+
+        @Override
         public void handle(RequestContext context, MetadataRequestData request) {
             throw new IllegalStateException(context.principal() + " is served without credentials");
         }

@@ -86,6 +86,11 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
     }
 
     @Override
+    public short maxVersion() {
+        return 6;
+    }
+
+    @Override
     public void handle(RequestContext context, FindCoordinatorRequestData request) {
         Kind kind = kindOf(request.keyType());
         List<String> keys =

@@ -36,6 +36,11 @@ public final class DeleteGroupsHandler implements RequestHandler<DeleteGroupsReq
     }
 
     @Override
+    public short maxVersion() {
+        return 2;
+    }
+
+    @Override
     public void handle(RequestContext context, DeleteGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         // A group that is named twice is deleted once and has one result.

@@ -31,6 +31,11 @@ public final class DescribeGroupsHandler implements RequestHandler<DescribeGroup
     }
 
     @Override
+    public short maxVersion() {
+        return 5;
+    }
+
+    @Override
     public void handle(RequestContext context, DescribeGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         List<String> ids = request.groups();

@@ -31,6 +31,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     }
 
     private final ApiKeys apiKey;
+    private final short maxVersion;
     private final GroupCoordinator coordinator;
     private final GroupIdOf<Q> groupIdOf;
     private final Event<Q, R> event;
@@ -38,11 +39,13 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
 
     public GroupHandler(
             ApiKeys apiKey,
+            int maxVersion,
             GroupCoordinator coordinator,
             GroupIdOf<Q> groupIdOf,
             Event<Q, R> event,
             ErrorResponse<Q> errorResponse) {
         this.apiKey = apiKey;
+        this.maxVersion = (short) maxVersion;
         this.coordinator = coordinator;
         this.groupIdOf = groupIdOf;
         this.event = event;
@@ -52,6 +55,11 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     @Override
     public ApiKeys apiKey() {
         return apiKey;
+    }
+
+    @Override
+    public short maxVersion() {
+        return maxVersion;
     }
 
     /** The broker treats subscriptions and assignments as bytes. They can be large in Kafka Streams applications. */

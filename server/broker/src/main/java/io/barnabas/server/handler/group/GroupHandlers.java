@@ -39,24 +39,28 @@ public final class GroupHandlers {
                 new OffsetFetchHandler(coordinator, inStore),
                 new GroupHandler<JoinGroupRequestData, JoinGroupResponseData>(
                         ApiKeys.JOIN_GROUP,
+                        9,
                         coordinator,
                         JoinGroupRequestData::groupId,
                         GroupCoordinatorShard::joinGroup,
                         GroupHandlers::failedJoin),
                 new GroupHandler<HeartbeatRequestData, HeartbeatResponseData>(
                         ApiKeys.HEARTBEAT,
+                        4,
                         coordinator,
                         HeartbeatRequestData::groupId,
                         GroupCoordinatorShard::heartbeat,
                         (request, version, error, message) -> new HeartbeatResponseData().setErrorCode(error.code())),
                 new GroupHandler<LeaveGroupRequestData, LeaveGroupResponseData>(
                         ApiKeys.LEAVE_GROUP,
+                        5,
                         coordinator,
                         LeaveGroupRequestData::groupId,
                         GroupCoordinatorShard::leaveGroup,
                         (request, version, error, message) -> new LeaveGroupResponseData().setErrorCode(error.code())),
                 new GroupHandler<SyncGroupRequestData, SyncGroupResponseData>(
                         ApiKeys.SYNC_GROUP,
+                        5,
                         coordinator,
                         SyncGroupRequestData::groupId,
                         GroupCoordinatorShard::syncGroup,

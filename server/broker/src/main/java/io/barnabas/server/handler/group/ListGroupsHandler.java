@@ -30,6 +30,11 @@ public final class ListGroupsHandler implements RequestHandler<ListGroupsRequest
     }
 
     @Override
+    public short maxVersion() {
+        return 5;
+    }
+
+    @Override
     public void handle(RequestContext context, ListGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         coordinator.<List<ListedGroup>>runAll(

@@ -51,6 +51,11 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
     }
 
     @Override
+    public short maxVersion() {
+        return 9;
+    }
+
+    @Override
     public void handle(RequestContext context, OffsetCommitRequestData request) {
         if (!context.authorize(AclOperation.READ, ResourceType.GROUP, request.groupId())) {
             context.respond(failed(request, Errors.GROUP_AUTHORIZATION_FAILED));

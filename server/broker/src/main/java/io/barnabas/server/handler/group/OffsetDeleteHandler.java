@@ -39,6 +39,11 @@ public final class OffsetDeleteHandler implements RequestHandler<OffsetDeleteReq
     }
 
     @Override
+    public short maxVersion() {
+        return 0;
+    }
+
+    @Override
     public void handle(RequestContext context, OffsetDeleteRequestData request) {
         if (!context.authorize(AclOperation.DELETE, ResourceType.GROUP, request.groupId())) {
             context.respond(errorResponse(request, context.apiVersion(), Errors.GROUP_AUTHORIZATION_FAILED, null));

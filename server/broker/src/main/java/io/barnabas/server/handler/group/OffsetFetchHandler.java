@@ -58,6 +58,11 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
     }
 
     @Override
+    public short maxVersion() {
+        return 9;
+    }
+
+    @Override
     public void handle(RequestContext context, OffsetFetchRequestData request) {
         if (context.apiVersion() == 0) {
             fetchFromStore(context, request);

@@ -48,6 +48,11 @@ public final class AlterUserScramCredentialsHandler implements RequestHandler<Al
     }
 
     @Override
+    public short maxVersion() {
+        return 0;
+    }
+
+    @Override
     public void handle(RequestContext context, AlterUserScramCredentialsRequestData request) {
         if (!isController.getAsBoolean()) {
             context.fail(Errors.NOT_CONTROLLER.exception());

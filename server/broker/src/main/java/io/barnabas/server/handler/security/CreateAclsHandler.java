@@ -30,6 +30,11 @@ public final class CreateAclsHandler implements RequestHandler<CreateAclsRequest
     }
 
     @Override
+    public short maxVersion() {
+        return 3;
+    }
+
+    @Override
     public void handle(RequestContext context, CreateAclsRequestData request) {
         List<CompletableFuture<Void>> outcomes = AclRequests.aclsFor(context, AclOperation.ALTER)
                 .create(

@@ -34,6 +34,11 @@ final class CreateDelegationTokenHandler implements RequestHandler<CreateDelegat
     }
 
     @Override
+    public short maxVersion() {
+        return 3;
+    }
+
+    @Override
     public void handle(RequestContext context, CreateDelegationTokenRequestData request) {
         KafkaPrincipal owner = owner(request, context.principal());
         CompletableFuture<SignedToken> created;

@@ -69,6 +69,11 @@ final class DelegationTokenExpiryHandler<Q extends ApiMessage> implements Reques
     }
 
     @Override
+    public short maxVersion() {
+        return 2;
+    }
+
+    @Override
     public void handle(RequestContext context, Q request) {
         DelegationTokenAccess.throwIfNotAllowed(context);
         change.apply(access.enabled(), context.principal(), request).whenComplete((expiryTimestampMs, failure) -> {

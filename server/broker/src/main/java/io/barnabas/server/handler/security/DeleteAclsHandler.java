@@ -34,6 +34,11 @@ public final class DeleteAclsHandler implements RequestHandler<DeleteAclsRequest
     }
 
     @Override
+    public short maxVersion() {
+        return 3;
+    }
+
+    @Override
     public void handle(RequestContext context, DeleteAclsRequestData request) {
         List<CompletableFuture<List<Deletion>>> outcomes = AclRequests.aclsFor(context, AclOperation.ALTER)
                 .delete(context, forEach(request.filters(), DeleteAclsHandler::filter));

@@ -30,6 +30,11 @@ public final class DescribeAclsHandler implements RequestHandler<DescribeAclsReq
     }
 
     @Override
+    public short maxVersion() {
+        return 3;
+    }
+
+    @Override
     public void handle(RequestContext context, DescribeAclsRequestData request) {
         AclBindingFilter filter = new AclBindingFilter(
                 new ResourcePatternFilter(

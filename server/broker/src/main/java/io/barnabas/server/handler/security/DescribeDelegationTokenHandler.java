@@ -36,6 +36,11 @@ final class DescribeDelegationTokenHandler implements RequestHandler<DescribeDel
     }
 
     @Override
+    public short maxVersion() {
+        return 3;
+    }
+
+    @Override
     public void handle(RequestContext context, DescribeDelegationTokenRequestData request) {
         DelegationTokenAccess.throwIfNotAllowed(context);
         DescribeDelegationTokenResponseData response = new DescribeDelegationTokenResponseData();

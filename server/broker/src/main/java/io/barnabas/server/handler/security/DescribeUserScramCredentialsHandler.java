@@ -44,6 +44,11 @@ public final class DescribeUserScramCredentialsHandler
     }
 
     @Override
+    public short maxVersion() {
+        return 0;
+    }
+
+    @Override
     public void handle(RequestContext context, DescribeUserScramCredentialsRequestData request) {
         if (!context.authorize(AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
             context.fail(Errors.CLUSTER_AUTHORIZATION_FAILED.exception());

@@ -17,6 +17,11 @@ public final class SaslAuthenticateHandler implements RequestHandler<SaslAuthent
     }
 
     @Override
+    public short maxVersion() {
+        return 2;
+    }
+
+    @Override
     public void handle(RequestContext context, SaslAuthenticateRequestData request) {
         SaslServerAuthenticator login = context.login();
         if (login == null || !login.isExchanging()) {

@@ -18,6 +18,11 @@ public final class SaslHandshakeHandler implements RequestHandler<SaslHandshakeR
     }
 
     @Override
+    public short maxVersion() {
+        return 1;
+    }
+
+    @Override
     public void handle(RequestContext context, SaslHandshakeRequestData request) {
         SaslServerAuthenticator login = context.login();
         if (login == null || login.isExchanging() || login.isComplete() && !login.mayReauthenticate()) {

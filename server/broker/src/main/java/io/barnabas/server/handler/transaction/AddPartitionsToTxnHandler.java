@@ -50,6 +50,11 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
     }
 
     @Override
+    public short maxVersion() {
+        return 5;
+    }
+
+    @Override
     public void handle(RequestContext context, AddPartitionsToTxnRequestData request) {
         short version = context.apiVersion();
         if (version < FIRST_BATCHED) {

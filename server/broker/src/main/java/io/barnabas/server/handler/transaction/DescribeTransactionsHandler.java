@@ -31,6 +31,11 @@ public final class DescribeTransactionsHandler implements RequestHandler<Describ
     }
 
     @Override
+    public short maxVersion() {
+        return 0;
+    }
+
+    @Override
     public void handle(RequestContext context, DescribeTransactionsRequestData request) {
         List<String> ids = request.transactionalIds();
         ShardResponses<TransactionState> responses = new ShardResponses<>(
