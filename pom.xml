@@ -50,6 +50,8 @@
 
     <!-- The Apache Kafka release that is the contract: message specs at build time, peer in tests. -->
     <kafka.version>3.9.2</kafka.version>
+    <!-- The reference for consumer groups of KIP-848 and share groups, and the source of their message specs. -->
+    <kafka4.version>4.4.0</kafka4.version>
 
     <avro.version>1.12.2</avro.version>
     <curator.version>5.9.0</curator.version>

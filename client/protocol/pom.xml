@@ -19,6 +19,10 @@
     <publish.phase>${library.phase}</publish.phase>
     <tests.forks>2</tests.forks>
     <message.specs>${project.build.directory}/message-specs</message.specs>
+    <!-- The specs that are taken from Kafka 4. Its others lack old versions and the requests of a ZooKeeper controller. -->
+    <message.specs.kafka4>**/*Share*.json,**/ConsumerGroup*.json,**/ListConfigResources*.json</message.specs.kafka4>
+    <!-- Their predecessors in 3.9, which are drafts or have another name. -->
+    <message.specs.replaced>${message.specs.kafka4},**/ListClientMetricsResources*.json</message.specs.replaced>
     <message.sources>${project.build.directory}/generated-sources/messages</message.sources>
   </properties>
 
@@ -115,19 +119,42 @@
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
                   <version>${kafka.version}</version>
-                  <outputDirectory>${message.specs}/clients</outputDirectory>
+                  <excludes>${message.specs.replaced}</excludes>
+                  <outputDirectory>${message.specs}/kafka3</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-group-coordinator</artifactId>
                   <version>${kafka.version}</version>
-                  <outputDirectory>${message.specs}/group-coordinator</outputDirectory>
+                  <excludes>${message.specs.replaced}</excludes>
+                  <outputDirectory>${message.specs}/kafka3</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-transaction-coordinator</artifactId>
                   <version>${kafka.version}</version>
-                  <outputDirectory>${message.specs}/transaction-coordinator</outputDirectory>
+                  <outputDirectory>${message.specs}/kafka3</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${kafka4.version}</version>
+                  <includes>${message.specs.kafka4}</includes>
+                  <outputDirectory>${message.specs}/kafka4</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-group-coordinator</artifactId>
+                  <version>${kafka4.version}</version>
+                  <includes>${message.specs.kafka4}</includes>
+                  <outputDirectory>${message.specs}/kafka4</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-share-coordinator</artifactId>
+                  <version>${kafka4.version}</version>
+                  <includes>${message.specs.kafka4}</includes>
+                  <outputDirectory>${message.specs}/kafka4</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -154,9 +181,8 @@
           <cleanupDaemonThreads>false</cleanupDaemonThreads>
           <arguments>
             <argument>${message.sources}</argument>
-            <argument>${message.specs}/clients/common/message</argument>
-            <argument>${message.specs}/group-coordinator/common/message</argument>
-            <argument>${message.specs}/transaction-coordinator/common/message</argument>
+            <argument>${message.specs}/kafka3/common/message</argument>
+            <argument>${message.specs}/kafka4/common/message</argument>
           </arguments>
         </configuration>
         <dependencies>

@@ -6,7 +6,7 @@ import java.util.List;
  * One spec file.
  *
  * @param name the spec's name, such as {@code ProduceRequest}
- * @param apiKey the API's number, or -1 for headers and data
+ * @param apiKey the API's number; the type of a coordinator's record in the specs of Kafka 4; otherwise -1
  * @param root the message itself
  * @param structs every struct inside it, common ones included, each name once
  * @param flexible versions with compact lengths and tagged fields

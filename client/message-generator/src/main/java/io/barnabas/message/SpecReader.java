@@ -66,8 +66,9 @@ final class SpecReader {
 
     private MessageSpec readMessage(JsonNode root) {
         throwIfUnknownProperty(root, MESSAGE_PROPERTIES);
-        MessageSpec.Kind kind =
-                MessageSpec.Kind.valueOf(root.path("type").asText().toUpperCase(Locale.ROOT));
+        // Kafka 4 has separate types for the records of coordinators. Their apiKey is the number in front of the key.
+        String type = root.path("type").asText().replaceFirst("^coordinator-(key|value)$", "data");
+        MessageSpec.Kind kind = MessageSpec.Kind.valueOf(type.toUpperCase(Locale.ROOT));
         Versions valid = versions(root, "validVersions", Versions.NONE);
         for (JsonNode common : root.path("commonStructs")) {
             throwIfUnknownProperty(common, STRUCT_PROPERTIES);

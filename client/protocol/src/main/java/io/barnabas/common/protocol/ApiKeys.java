@@ -79,7 +79,7 @@ public enum ApiKeys {
     GET_TELEMETRY_SUBSCRIPTIONS(ApiMessageType.GET_TELEMETRY_SUBSCRIPTIONS),
     PUSH_TELEMETRY(ApiMessageType.PUSH_TELEMETRY),
     ASSIGN_REPLICAS_TO_DIRS(ApiMessageType.ASSIGN_REPLICAS_TO_DIRS),
-    LIST_CLIENT_METRICS_RESOURCES(ApiMessageType.LIST_CLIENT_METRICS_RESOURCES),
+    LIST_CONFIG_RESOURCES(ApiMessageType.LIST_CONFIG_RESOURCES),
     DESCRIBE_TOPIC_PARTITIONS(ApiMessageType.DESCRIBE_TOPIC_PARTITIONS),
     SHARE_GROUP_HEARTBEAT(ApiMessageType.SHARE_GROUP_HEARTBEAT),
     SHARE_GROUP_DESCRIBE(ApiMessageType.SHARE_GROUP_DESCRIBE),
@@ -92,7 +92,13 @@ public enum ApiKeys {
     READ_SHARE_GROUP_STATE(ApiMessageType.READ_SHARE_GROUP_STATE, true),
     WRITE_SHARE_GROUP_STATE(ApiMessageType.WRITE_SHARE_GROUP_STATE, true),
     DELETE_SHARE_GROUP_STATE(ApiMessageType.DELETE_SHARE_GROUP_STATE, true),
-    READ_SHARE_GROUP_STATE_SUMMARY(ApiMessageType.READ_SHARE_GROUP_STATE_SUMMARY, true);
+    READ_SHARE_GROUP_STATE_SUMMARY(ApiMessageType.READ_SHARE_GROUP_STATE_SUMMARY, true),
+    DESCRIBE_SHARE_GROUP_OFFSETS(ApiMessageType.DESCRIBE_SHARE_GROUP_OFFSETS),
+    ALTER_SHARE_GROUP_OFFSETS(ApiMessageType.ALTER_SHARE_GROUP_OFFSETS),
+    DELETE_SHARE_GROUP_OFFSETS(ApiMessageType.DELETE_SHARE_GROUP_OFFSETS);
+
+    /** One more than the highest number: the size of a table by API. Not every number below it has an API. */
+    public static final int ID_LIMIT = values()[values().length - 1].id + 1;
 
     private static final ApiKeys[] BY_ID = byId();
 
@@ -117,9 +123,8 @@ public enum ApiKeys {
     }
 
     private static ApiKeys[] byId() {
-        ApiKeys[] values = values();
-        ApiKeys[] table = new ApiKeys[values.length];
-        for (ApiKeys api : values) {
+        ApiKeys[] table = new ApiKeys[ID_LIMIT];
+        for (ApiKeys api : values()) {
             table[api.id] = api;
         }
         return table;
@@ -127,7 +132,7 @@ public enum ApiKeys {
 
     /** Whether an API has this number. */
     public static boolean hasId(int id) {
-        return id >= 0 && id < BY_ID.length;
+        return id >= 0 && id < ID_LIMIT && BY_ID[id] != null;
     }
 
     /** The API of a number; throws {@link IllegalArgumentException} unless {@link #hasId}. */
@@ -172,9 +177,10 @@ public enum ApiKeys {
         return (short) (version >= messageType.firstFlexibleResponseVersion() ? 1 : 0);
     }
 
-    /** The APIs a broker of Apache Kafka 3.9 serves in ZooKeeper mode. */
+    /** The APIs a broker of Apache Kafka 3.9 knows in ZooKeeper mode. */
     public static Set<ApiKeys> zkBrokerApis() {
-        EnumSet<ApiKeys> apis = EnumSet.noneOf(ApiKeys.class);
+        // The specifications of these two come from Kafka 4, which knows no such broker.
+        EnumSet<ApiKeys> apis = EnumSet.of(CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE);
         for (ApiKeys api : values()) {
             if (api.messageType.listeners().contains(ApiMessageType.ListenerType.ZK_BROKER)) {
                 apis.add(api);

@@ -1,5 +1,7 @@
 package io.barnabas.common.protocol;
 
+import java.util.Arrays;
+
 /**
  * The error codes of the protocol, with their names. Clients and tools print the text when a broker sends none.
  * At most one short sentence of a text is Apache Kafka's, because programs match it. The explanations are ours.
@@ -394,7 +396,10 @@ public enum Errors {
     INVALID_VOTER_KEY(
             125, "InvalidVoterKeyException", false, "The voter key doesn't match the receiving replica's key."),
     DUPLICATE_VOTER(126, "DuplicateVoterException", false, "The voter is already part of the set of voters."),
-    VOTER_NOT_FOUND(127, "VoterNotFoundException", false, "The voter is not part of the set of voters.");
+    VOTER_NOT_FOUND(127, "VoterNotFoundException", false, "The voter is not part of the set of voters."),
+    INVALID_REGULAR_EXPRESSION(128, "InvalidRegularExpression", false, "The regular expression is not valid."),
+    SHARE_SESSION_LIMIT_REACHED(
+            133, "ShareSessionLimitReachedException", true, "The limit of share sessions has been reached.");
 
     private static final Errors[] BY_CODE = byCode();
     private static final String APACHE_EXCEPTIONS = "org.apache.kafka.common.errors.";
@@ -413,7 +418,8 @@ public enum Errors {
 
     private static Errors[] byCode() {
         Errors[] values = values();
-        Errors[] table = new Errors[values.length];
+        Errors[] table = new Errors[values[values.length - 1].code + 2];
+        Arrays.fill(table, UNKNOWN_SERVER_ERROR);
         for (Errors error : values) {
             table[error.code + 1] = error;
         }

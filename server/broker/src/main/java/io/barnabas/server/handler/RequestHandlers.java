@@ -60,7 +60,7 @@ public final class RequestHandlers {
         sorted.add(new ApiVersionsHandler(handlers));
         sorted.sort(Comparator.comparingInt(handler -> handler.apiKey().id));
         this.handlers = List.copyOf(sorted);
-        this.byId = new ArrayList<>(Collections.nCopies(ApiKeys.values().length, null));
+        this.byId = new ArrayList<>(Collections.nCopies(ApiKeys.ID_LIMIT, null));
         for (RequestHandler<?> handler : sorted) {
             throwIfVersionsUnknown(handler);
             int id = handler.apiKey().id;

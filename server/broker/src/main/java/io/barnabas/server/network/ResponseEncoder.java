@@ -16,7 +16,7 @@ final class ResponseEncoder {
     private static final int MAX_GUESS_BYTES = 64 * 1024;
 
     /** The size of the last response of each API, as a guess for the next. Races only make a guess worse. */
-    private final int[] guesses = new int[ApiKeys.values().length];
+    private final int[] guesses = new int[ApiKeys.ID_LIMIT];
 
     /**
      * Writes a response, without flushing. Nothing has been written when this throws.

@@ -26,7 +26,7 @@ final class ApiMetrics implements IntConsumer {
     private final Histogram bytes;
     /** By version. Created when there is a request. Two threads may both find the same one in the registry. */
     private final Meter[] requests;
-    /** By error code, beginning with -1. */
+    /** By the ordinal of the error. */
     private final Meter[] errors = new Meter[Errors.values().length];
 
     /** @param name of the API, such as {@code Fetch}, or of a kind of requests, such as {@code FetchFollower} */
@@ -81,7 +81,7 @@ final class ApiMetrics implements IntConsumer {
     @Override
     public void accept(int errorCode) {
         Errors error = Errors.forCode((short) errorCode);
-        int index = error.code() + 1;
+        int index = error.ordinal();
         Meter meter = errors[index];
         if (meter == null) {
             meter = metrics.meter(named("ErrorsPerSec").with("error", error.name()), UNIT);

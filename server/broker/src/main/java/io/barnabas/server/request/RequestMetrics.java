@@ -14,7 +14,7 @@ import io.barnabas.server.handler.RequestObserver;
  * consumers and followers. Requests that verify transactions are only counted separately (KIP-890).
  */
 public final class RequestMetrics implements RequestObserver {
-    private static final int APIS = ApiKeys.values().length;
+    private static final int APIS = ApiKeys.ID_LIMIT;
     private static final int FETCH_CONSUMER = APIS;
     private static final int FETCH_FOLLOWER = APIS + 1;
     private static final int VERIFICATION = APIS + 2;

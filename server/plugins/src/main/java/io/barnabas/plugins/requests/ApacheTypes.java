@@ -29,7 +29,7 @@ final class ApacheTypes {
 
     /** Apache's own class, not just its interface: plugins cast to it, or serialize its fields. */
     static RequestContext context(AuthorizableRequest request) {
-        ApiKeys api = ApiKeys.forId(request.apiKey().id);
+        ApiKeys api = api(request.apiKey());
         RequestHeader header = new RequestHeader(api, api.latestVersion(), CONSOLE, 0);
         ClientInformation software = ClientInformation.EMPTY;
         String connectionId = CONSOLE;
@@ -51,6 +51,16 @@ final class ApacheTypes {
                 SecurityProtocol.valueOf(request.securityProtocol().name()),
                 software,
                 false);
+    }
+
+    /** Plugins are built for Kafka 3.9. They see an API that it lacks as its counterpart for classic groups. */
+    private static ApiKeys api(io.barnabas.common.protocol.ApiKeys ours) {
+        return switch (ours) {
+            case DESCRIBE_SHARE_GROUP_OFFSETS -> ApiKeys.OFFSET_FETCH;
+            case ALTER_SHARE_GROUP_OFFSETS -> ApiKeys.OFFSET_COMMIT;
+            case DELETE_SHARE_GROUP_OFFSETS -> ApiKeys.OFFSET_DELETE;
+            default -> ApiKeys.forId(ours.id);
+        };
     }
 
     /** The error for a client. Apache's exceptions keep their code and message. Any other one names the plugin. */

@@ -18,14 +18,14 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares our headers with Kafka's for every API and version. */
 class HeaderContractTest {
     private static final String[] CLIENT_IDS = {"perf-producer-client", "", null, "\u00e4\u20ac\ud83d\ude00"};
 
     @ParameterizedTest
-    @EnumSource(ApiKeys.class)
+    @MethodSource("io.barnabas.tests.contract.Release#apis")
     void shouldExchangeRequestHeadersWithKafka(ApiKeys api) {
         var theirApi = org.apache.kafka.common.protocol.ApiKeys.forId(api.id);
         for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
@@ -55,7 +55,7 @@ class HeaderContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource(ApiKeys.class)
+    @MethodSource("io.barnabas.tests.contract.Release#apis")
     void shouldExchangeResponseHeadersWithKafka(ApiKeys api) {
         var theirApi = org.apache.kafka.common.protocol.ApiKeys.forId(api.id);
         for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {

@@ -156,6 +156,8 @@ class HostileInputTest {
         for (int i = 0; i < count; i++) {
             buffer.writeShort(0x0100);
         }
+        // Loads the classes, which allocates too.
+        assertThrows(SchemaException.class, () -> RequestHeader.read(new MessageReader(buffer.duplicate())));
         long before = THREADS.getCurrentThreadAllocatedBytes();
 
         // When

@@ -12,13 +12,13 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.record.MemoryRecords;
 
 /** Finds Kafka's class for each of our message classes, serializes its messages, and converts our messages to Kafka's. */
 final class KafkaMessages {
     private static final List<String> PACKAGES = List.of(
             "org.apache.kafka.common.message.",
             "org.apache.kafka.coordinator.group.generated.",
+            "org.apache.kafka.coordinator.share.generated.",
             "org.apache.kafka.coordinator.transaction.generated.");
 
     private KafkaMessages() {}
@@ -102,7 +102,7 @@ final class KafkaMessages {
             return new org.apache.kafka.common.Uuid(uuid.mostSignificantBits(), uuid.leastSignificantBits());
         }
         if (value instanceof io.barnabas.common.record.MemoryRecords records) {
-            return MemoryRecords.readableRecords(records.buffer());
+            return records(records.buffer());
         }
         if (value instanceof io.barnabas.common.protocol.Message message) {
             return mirror(message);
@@ -113,6 +113,18 @@ final class KafkaMessages {
             return collection;
         }
         return value;
+    }
+
+    /** Kafka 4 has moved the class. */
+    private static Object records(ByteBuffer bytes) {
+        String name = "org.apache.kafka.common.record." + (Release.IS_KAFKA_4 ? "internal." : "") + "MemoryRecords";
+        try {
+            return Class.forName(name)
+                    .getMethod("readableRecords", ByteBuffer.class)
+                    .invoke(null, bytes);
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @SuppressWarnings("unchecked")

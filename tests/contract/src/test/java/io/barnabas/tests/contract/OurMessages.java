@@ -1,7 +1,6 @@
 package io.barnabas.tests.contract;
 
 import io.barnabas.common.message.ApiMessages;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Message;
 import io.barnabas.common.protocol.MessageReader;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 final class OurMessages {
     private OurMessages() {}
 
-    /** Every generated message class: requests, responses, headers, and the schemas of records. */
+    /** Every generated message class of the {@link Release}: requests, responses, headers, and the schemas of records. */
     static List<Class<?>> all() {
         Set<String> names = new TreeSet<>();
         try {
@@ -48,7 +47,10 @@ final class OurMessages {
         } catch (IOException | URISyntaxException e) {
             throw new AssertionError(e);
         }
-        return names.stream().<Class<?>>map(OurMessages::load).toList();
+        return names.stream()
+                .filter(Release::defines)
+                .<Class<?>>map(OurMessages::load)
+                .toList();
     }
 
     private static void addNames(Path folder, Set<String> names) throws IOException {
@@ -71,9 +73,9 @@ final class OurMessages {
         }
     }
 
-    /** The request and response classes of every API. */
+    /** The request and response classes of every API of the {@link Release}. */
     static List<Class<?>> ofApis() {
-        return Stream.of(ApiKeys.values())
+        return Release.apis().stream()
                 .<Class<?>>flatMap(api -> Stream.of(
                         ApiMessages.newRequest(api).getClass(),
                         ApiMessages.newResponse(api).getClass()))

@@ -35,17 +35,22 @@ public final class RecordSerde {
 
     /** The key's bytes. */
     public ByteBuffer writeKey(CoordinatorRecord record) {
-        return write(record.key(), record.keyVersion());
+        return write(record.keyVersion(), record.key(), fieldsVersion(record.key(), record.keyVersion()));
     }
 
     /** The value's bytes, null for a tombstone. */
     public ByteBuffer writeValue(CoordinatorRecord record) {
-        return record.isTombstone() ? null : write(record.value(), record.valueVersion());
+        return record.isTombstone() ? null : write(record.valueVersion(), record.value(), record.valueVersion());
     }
 
-    private static ByteBuffer write(ApiMessage message, short version) {
+    /** In the specifications of Kafka 4, the number in front of a key is only its type, and the fields have version 0. */
+    private static short fieldsVersion(ApiMessage key, short type) {
+        return key.apiKey() == type ? 0 : type;
+    }
+
+    private static ByteBuffer write(short prefix, ApiMessage message, short version) {
         ByteBuf out = Unpooled.buffer(INITIAL_BYTES);
-        out.writeShort(version);
+        out.writeShort(prefix);
         message.write(new MessageWriter(out), version);
         return out.nioBuffer();
     }
@@ -70,23 +75,24 @@ public final class RecordSerde {
         if (keyMessage == null) {
             return null;
         }
-        readInto(keyMessage, key, "key");
+        readInto(keyMessage, key, true);
         if (value == null) {
             return CoordinatorRecord.tombstone(keyMessage, keyVersion);
         }
         ApiMessage valueMessage = values.newMessage(keyVersion);
-        short valueVersion = readInto(valueMessage, value, "value");
+        short valueVersion = readInto(valueMessage, value, false);
         return new CoordinatorRecord(keyMessage, keyVersion, valueMessage, valueVersion);
     }
 
-    private static short readInto(ApiMessage message, ByteBuffer bytes, String what) {
+    private static short readInto(ApiMessage message, ByteBuffer bytes, boolean isKey) {
+        String what = isKey ? "key" : "value";
         ByteBuf in = Unpooled.wrappedBuffer(bytes);
         if (in.readableBytes() < Short.BYTES) {
             throw new SchemaException("A record's " + what + " of " + in.readableBytes() + " bytes has no version");
         }
         short version = in.readShort();
         try {
-            message.read(new MessageReader(in), version);
+            message.read(new MessageReader(in), isKey ? fieldsVersion(message, version) : version);
         } catch (UnsupportedVersionException e) {
             throw new SchemaException("A record's " + what + " has version " + version + ", which is not known");
         }

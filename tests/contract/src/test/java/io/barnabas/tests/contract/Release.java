@@ -1,0 +1,34 @@
+package io.barnabas.tests.contract;
+
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The release of Apache Kafka on the class path. Our messages come from two releases, so the pom runs their tests twice.
+ * Each run checks what we took from its release.
+ */
+final class Release {
+    static final boolean IS_KAFKA_4 =
+            Release.class.getResource("/common/message/ListConfigResourcesRequest.json") != null;
+
+    private static final int LAST_ERROR_OF_KAFKA_3 = 127;
+
+    private Release() {}
+
+    /** Whether the API or message class of this name comes from the release. */
+    static boolean defines(String name) {
+        return name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
+    }
+
+    static List<ApiKeys> apis() {
+        return Stream.of(ApiKeys.values()).filter(api -> defines(api.name)).toList();
+    }
+
+    static List<Errors> errors() {
+        return Stream.of(Errors.values())
+                .filter(error -> error.code() > LAST_ERROR_OF_KAFKA_3 == IS_KAFKA_4)
+                .toList();
+    }
+}
