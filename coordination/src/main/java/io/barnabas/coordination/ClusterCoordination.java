@@ -5,6 +5,7 @@ import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderlessPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -75,6 +76,14 @@ public interface ClusterCoordination extends AutoCloseable {
 
     /** Reads the facts about a partition's election. Empty if the store has another leader epoch of the partition. */
     CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition);
+
+    /**
+     * Finds brokers that keep features from being enabled.
+     *
+     * @param assigned whether a broker counts that has replicas but is not registered. Then all topics may be read
+     * @return for each feature that has such a broker, a clause that names it and the reason
+     */
+    CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned);
 
     /** Offsets of consumers that keep them in the store. */
     ConsumerOffsets consumerOffsets();

@@ -9,8 +9,9 @@ import java.util.Set;
  *
  * @param minIsr min.insync.replicas in its server.properties
  * @param logDirs all of them, offline ones included
+ * @param features the names of the cluster features that it can serve
  */
-public record BrokerStart(int minIsr, List<LogDir> logDirs) {
+public record BrokerStart(int minIsr, List<LogDir> logDirs, List<String> features) {
     /**
      * @param path absolute
      * @param mayHaveLost whether it may have lost records or whole logs

@@ -15,6 +15,9 @@ public record ConfigEntity(String path) {
     /** The type of topics. */
     public static final String TOPICS = "topics";
 
+    /** The type of the one entity that has the levels of the cluster's features. */
+    public static final String FEATURES = "features";
+
     public ConfigEntity {
         Objects.requireNonNull(path, "path");
         int slash = path.indexOf('/');
@@ -55,7 +58,12 @@ public record ConfigEntity(String path) {
         return new ConfigEntity("ips/" + (ip == null ? DEFAULT : ip));
     }
 
-    /** {@code topics}, {@code brokers}, {@code users}, {@code clients} or {@code ips}. */
+    /** The levels of the cluster's features. */
+    public static ConfigEntity features() {
+        return new ConfigEntity(FEATURES + "/cluster");
+    }
+
+    /** {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips} or {@code features}. */
     public String type() {
         return path.substring(0, path.indexOf('/'));
     }

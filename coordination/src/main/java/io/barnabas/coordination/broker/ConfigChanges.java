@@ -9,6 +9,7 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.NotificationFolder;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.metadata.ConfigEntity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Follows {@code /config/changes}. The broker has read all earlier changes at its start. */
+/** Follows {@code /config/changes} and {@code /barnabas/config/changes}. The broker has read all earlier changes at its start. */
 final class ConfigChanges {
     private final ChangeFollower follower;
     private final Function<ConfigEntity, CompletableFuture<Map<String, String>>> reader;
@@ -32,14 +33,17 @@ final class ConfigChanges {
             Metrics metrics,
             Function<ConfigEntity, CompletableFuture<Map<String, String>>> reader) {
         this.reader = reader;
-        NotificationFolder folder = new NotificationFolder(
-                store, time, ConfigChangeZNode.PARENT, ConfigChangeZNode.NAME_PREFIX, this::onNotification);
+        List<NotificationFolder> folders = new ArrayList<>();
+        for (String parent : List.of(ConfigChangeZNode.PARENT, ConfigChangeZNode.OUR_PARENT)) {
+            folders.add(
+                    new NotificationFolder(store, time, parent, ConfigChangeZNode.NAME_PREFIX, this::onNotification));
+        }
         this.follower = new ChangeFollower(
                 store,
                 time,
                 timer,
                 metrics,
-                new ChangeFollower.State("configs", List.of(), List.of(folder), this::reload));
+                new ChangeFollower.State("configs", List.of(), folders, () -> reload(store)));
     }
 
     void addListener(ConfigChangeListener listener) {
@@ -49,9 +53,12 @@ final class ConfigChanges {
         }
     }
 
-    private CompletableFuture<Void> reload() {
-        return Futures.all(
-                listeners.stream().map(ConfigChangeListener::onMissedChanges).toList());
+    /** The follower must not create the folders: that would put its first listing behind the reads of the listeners. */
+    private CompletableFuture<Void> reload(MetadataStore store) {
+        return Futures.createMissing(store, ConfigChangeZNode.OUR_FOLDERS)
+                .thenCompose(nothing -> Futures.all(listeners.stream()
+                        .map(ConfigChangeListener::onMissedChanges)
+                        .toList()));
     }
 
     private CompletableFuture<Void> onNotification(String name, byte @Nullable [] data) {

@@ -32,13 +32,16 @@ import io.barnabas.coordination.store.StoreProducerIdAllocator;
 import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderlessPartition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -91,7 +94,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         this.configStore = new StoreConfigStore(store, environment.time(), timer, environment.metrics());
         registry.setVanishedListener(this::onRegistrationRemoved);
         store.addSessionStateListener(new Sessions());
-        await(Futures.createMissing(store, PersistentZNodes.paths()));
+        List<String> folders = new ArrayList<>(PersistentZNodes.paths());
+        folders.addAll(ConfigChangeZNode.OUR_FOLDERS);
+        await(Futures.createMissing(store, folders));
     }
 
     @Override
@@ -188,6 +193,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition) {
         return StoredElections.read(store, partition);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned) {
+        return new FeatureObstacles(store, features).find(assigned);
     }
 
     @Override

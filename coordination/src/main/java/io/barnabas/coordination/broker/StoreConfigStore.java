@@ -185,7 +185,8 @@ public final class StoreConfigStore implements ConfigStore {
         Write write = node == null
                 ? Write.create(path, data)
                 : Write.setData(path, data, node.stat().version());
-        return List.of(write, Write.createSequential(ConfigChangeZNode.createPath(), ConfigChangeZNode.encode(entity)));
+        return List.of(
+                write, Write.createSequential(ConfigChangeZNode.createPath(entity), ConfigChangeZNode.encode(entity)));
     }
 
     /**
@@ -198,7 +199,7 @@ public final class StoreConfigStore implements ConfigStore {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             folders.add(path.substring(0, slash));
         }
-        folders.add(ConfigChangeZNode.PARENT);
+        folders.add(ConfigChangeZNode.parent(entity));
         CompletableFuture<Void> created = Futures.createMissing(store, folders);
         return isTopic(entity) ? created.thenCompose(nothing -> extras.createFolders()) : created;
     }

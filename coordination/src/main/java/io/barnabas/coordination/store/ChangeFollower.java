@@ -184,7 +184,8 @@ public final class ChangeFollower {
             if (load != null) {
                 steps.add(() -> Futures.createMissing(store, state.paths()));
             }
-            state.folders().forEach(folder -> steps.add(() -> list(folder)));
+            // All at once, so that they precede a read that follows the start.
+            steps.add(() -> Futures.all(state.folders().stream().map(this::list).toList()));
             if (load != null) {
                 steps.add(load);
             }

@@ -25,12 +25,19 @@ public final class BrokerProfileZNode {
         json.put("version", 1);
         json.put("min_insync_replicas", start.minIsr());
         json.put("log_dirs", start.paths());
+        json.put("features", start.features());
         return Json.bytes(json);
     }
 
     /** See {@link BrokerStart#minIsr}. */
     public static int minIsr(int brokerId, byte @Nullable [] data) {
         return Fields.of(path(brokerId), data).integer("min_insync_replicas");
+    }
+
+    /** See {@link BrokerStart#features}. */
+    public static List<String> features(int brokerId, byte @Nullable [] data) {
+        Fields fields = Fields.of(path(brokerId), data);
+        return fields.has("features") ? fields.texts("features") : List.of();
     }
 
     public static List<String> logDirs(int brokerId, byte @Nullable [] data) {

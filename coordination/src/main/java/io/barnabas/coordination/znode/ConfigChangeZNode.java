@@ -3,21 +3,33 @@ package io.barnabas.coordination.znode;
 import io.barnabas.common.Json;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /config/changes/config_change_NNNNNNNNNN}, sequential: whose configuration has changed. */
 public final class ConfigChangeZNode {
     public static final String PARENT = "/config/changes";
+    /** For the types of entities in {@link ConfigZNode#OUR_PARENT}. */
+    public static final String OUR_PARENT = ConfigZNode.OUR_PARENT + "/changes";
+
+    /** Folders to make sure of, parents first. */
+    public static final List<String> OUR_FOLDERS = List.of("/barnabas", ConfigZNode.OUR_PARENT, OUR_PARENT);
+
     public static final String NAME_PREFIX = "config_change_";
 
     private static final int VERSION = 2;
 
     private ConfigChangeZNode() {}
 
+    /** The folder of the notifications about an entity. */
+    public static String parent(ConfigEntity entity) {
+        return ConfigZNode.parent(entity.type()) + "/changes";
+    }
+
     /** To create as a sequential node. */
-    public static String createPath() {
-        return PARENT + "/" + NAME_PREFIX;
+    public static String createPath(ConfigEntity entity) {
+        return parent(entity) + "/" + NAME_PREFIX;
     }
 
     public static String path(String name) {

@@ -6,18 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /config/<type>/<name>}: an entity's dynamic configuration. */
+/**
+ * {@code /config/<type>/<name>}: an entity's dynamic configuration. The types that Apache's brokers with ZooKeeper do not know
+ * are in {@code /barnabas/config}, with notifications of their own, because those brokers log an error for each.
+ */
 public final class ConfigZNode {
     public static final String PARENT = "/config";
+    public static final String OUR_PARENT = "/barnabas/config";
 
     private ConfigZNode() {}
 
     public static String path(ConfigEntity entity) {
-        return PARENT + "/" + entity.path();
+        return parent(entity.type()) + "/" + entity.path();
     }
 
     public static String typePath(String type) {
-        return PARENT + "/" + type;
+        return parent(type) + "/" + type;
+    }
+
+    static String parent(String type) {
+        return type.equals(ConfigEntity.FEATURES) ? OUR_PARENT : PARENT;
     }
 
     public static byte[] encode(Map<String, String> configs) {

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests brokers that share a store, from registration to shutdown. Runs with ZooKeeper and with the in-memory store. */
 abstract class ClusterCoordinationContract {
-    static final BrokerStart CLEAN = new BrokerStart(1, List.of());
+    static final BrokerStart CLEAN = new BrokerStart(1, List.of(), List.of());
 
     final RecordingBrokers brokers = new RecordingBrokers();
     final Set<String> answering = ConcurrentHashMap.newKeySet();

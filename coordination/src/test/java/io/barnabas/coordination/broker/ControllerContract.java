@@ -88,11 +88,11 @@ abstract class ControllerContract {
     private int minIsr = 1;
 
     private ClusterCoordination join(int id) {
-        return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1))));
+        return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1)), List.of()));
     }
 
     private ClusterCoordination joinUnclean(int id) {
-        return join(id, new BrokerStart(minIsr, List.of(unclean("/a"), unclean("/b"))));
+        return join(id, new BrokerStart(minIsr, List.of(unclean("/a"), unclean("/b")), List.of()));
     }
 
     private static BrokerStart.LogDir clean(String path, long brokerEpoch) {
@@ -397,10 +397,10 @@ abstract class ControllerContract {
         join(0).close();
         assertEquals(List.of(), marks.get());
 
-        join(0, new BrokerStart(2, List.of(clean("/a", -1)))).close();
+        join(0, new BrokerStart(2, List.of(clean("/a", -1)), List.of())).close();
         assertEquals(List.of(mark("/b", 1, "\"t\":[0]")), marks.get());
 
-        join(0, new BrokerStart(1, List.of(clean("/a", -1), unclean("/c"))));
+        join(0, new BrokerStart(1, List.of(clean("/a", -1), unclean("/c")), List.of()));
         assertEquals(List.of(mark("/c", 2, "")), marks.get());
     }
 
@@ -413,8 +413,8 @@ abstract class ControllerContract {
     void shouldNotTrustADirectoryThatWasShutDownBeforeTheLastRegistration() {
         // Given
         MetadataStore store = connect();
-        ClusterCoordination first = join(0, new BrokerStart(1, List.of(clean("/a", -1))));
-        BrokerStart asItWasLeft = new BrokerStart(1, List.of(clean("/a", first.brokerEpoch())));
+        ClusterCoordination first = join(0, new BrokerStart(1, List.of(clean("/a", -1)), List.of()));
+        BrokerStart asItWasLeft = new BrokerStart(1, List.of(clean("/a", first.brokerEpoch())), List.of());
         first.close();
         join(0, asItWasLeft).close();
         assertEquals(List.of(), Await.value(store.children(UncleanStartZNode.PARENT)));

@@ -119,7 +119,7 @@ class CoordinationFaultsTest {
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "h" + id, 9092);
         Await.value(cluster.registerBroker(
                 new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
-                new BrokerStart(1, List.of())));
+                new BrokerStart(1, List.of(), List.of())));
         stores.add(store);
         clusters.add(cluster);
         controllers.add(

@@ -116,7 +116,7 @@ class ZnodeAclsTest {
             cluster.clusterId();
             Await.value(cluster.registerBroker(
                     new BrokerRegistration(0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
-                    new BrokerStart(1, List.of())));
+                    new BrokerStart(1, List.of(), List.of())));
             cluster.startController(new ControllerConfig(0, "PLAINTEXT", "3.9-IV0", true, false), new NoBrokers());
             cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"));
             Await.until("a topic", () -> {

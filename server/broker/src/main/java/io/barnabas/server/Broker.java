@@ -30,6 +30,7 @@ import io.barnabas.server.controlplane.LinkToController;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.transaction.CoordinatorVerifier;
+import io.barnabas.server.feature.ClusterFeature;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.fetcher.FetcherConfig;
@@ -146,7 +147,8 @@ public final class Broker {
                 ports.authorizer(),
                 ports.observer(),
                 limits,
-                ports.plugins().host());
+                ports.plugins().host(),
+                features::featureLevels);
     }
 
     private ClientQuotas clientLimits() {
@@ -296,7 +298,8 @@ public final class Broker {
         List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
                 .map(dir -> new BrokerStart.LogDir(dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact()))
                 .toList();
-        return ports.coordination().registerBroker(registration, new BrokerStart(fileMinIsr, dirs));
+        return ports.coordination()
+                .registerBroker(registration, new BrokerStart(fileMinIsr, dirs, ClusterFeature.offeredWith(config)));
     }
 
     /** Takes part in controller elections and starts periodic tasks. Call once, when the broker is registered. */

@@ -9,8 +9,11 @@ import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
+import io.barnabas.server.feature.ClusterFeatures;
+import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.group.GroupHandlers;
 import io.barnabas.server.handler.security.DelegationTokenHandlers;
@@ -60,6 +63,7 @@ public final class BrokerFeatures {
     private final ReplicaManager replicaManager;
     private final BrokerPorts ports;
     private final List<Feature> all;
+    private ClusterFeatures clusterFeatures;
     private GroupCoordinator groups;
     private TransactionCoordinator transactions;
     private DelegationTokens tokens;
@@ -81,7 +85,23 @@ public final class BrokerFeatures {
         this.metadataCache = metadataCache;
         this.replicaManager = replicaManager;
         this.ports = ports;
-        this.all = List.of(createGroups(), createTransactions(endPoints), createCoordinatorLookup(), createTokens());
+        this.all = List.of(
+                createClusterFeatures(),
+                createGroups(),
+                createTransactions(endPoints),
+                createCoordinatorLookup(),
+                createTokens());
+    }
+
+    private Feature createClusterFeatures() {
+        clusterFeatures = new ClusterFeatures(
+                config, ports.coordination(), metadataCache, ports.executors().scheduler(), ports.time());
+        return new Feature(
+                "the levels of the features",
+                services -> List.of(new UpdateFeaturesHandler(services::isController, clusterFeatures)),
+                services -> clusterFeatures.start((feature, ids) -> groups.groupIds(feature.groupType(), ids)),
+                clusterFeatures.loaded(),
+                () -> {});
     }
 
     private Feature createGroups() {
@@ -187,6 +207,10 @@ public final class BrokerFeatures {
         for (int i = all.size() - 1; i >= 0; i--) {
             all.get(i).stop().run();
         }
+    }
+
+    public FeatureLevels featureLevels() {
+        return clusterFeatures.levels();
     }
 
     public GroupCoordinator groupCoordinator() {

@@ -17,7 +17,6 @@ import io.barnabas.server.handler.admin.CreateTopicsHandler;
 import io.barnabas.server.handler.admin.DeleteTopicsHandler;
 import io.barnabas.server.handler.admin.DescribeLogDirsHandler;
 import io.barnabas.server.handler.admin.ElectLeadersHandler;
-import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.AlterClientQuotasHandler;
 import io.barnabas.server.handler.config.AlterConfigsHandler;
 import io.barnabas.server.handler.config.ConfigAlteration;
@@ -97,7 +96,6 @@ public final class CoreHandlers {
                 new DeleteTopicsHandler(topics, metadata, waits, services::isController, deleteEnable),
                 new CreatePartitionsHandler(topics, waits, services::isController),
                 new DescribeClusterHandler(metadata, services.clusterId()),
-                new UpdateFeaturesHandler(services::isController),
                 new ElectLeadersHandler(services.controller(), metadata, waits));
     }
 

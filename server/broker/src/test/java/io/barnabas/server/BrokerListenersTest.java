@@ -19,6 +19,7 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.network.SocketServer;
@@ -70,7 +71,8 @@ class BrokerListenersTest {
                     Authorizer.ALLOW_ALL,
                     RequestObserver.NONE,
                     new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
-                    null),
+                    null,
+                    () -> FeatureLevels.NONE),
             Time.SYSTEM);
 
     @BeforeEach
@@ -80,7 +82,7 @@ class BrokerListenersTest {
         coordination
                 .registerBroker(
                         new BrokerRegistration(1, endPoints, Optional.empty(), -1, 0, -1),
-                        new BrokerStart(1, List.of()))
+                        new BrokerStart(1, List.of(), List.of()))
                 .join();
         server.enableRequestProcessing();
         listeners.follow(new DynamicBrokerConfig(1, BrokerConfigs.of(CONFIG), Runnable::run), server);

@@ -28,7 +28,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "kafka-features.sh",
         description =
-                "Shows and changes the levels of a cluster's features. A cluster with ZooKeeper has no such features, so it lists none and refuses every change.",
+                "Shows and changes the levels of a cluster's features. group.version is the consumer protocol of KIP-848. The features of KRaft, such as metadata.version, do not exist with ZooKeeper.",
         subcommands = {
             FeatureCommand.Describe.class,
             FeatureCommand.Upgrade.class,
@@ -123,8 +123,8 @@ public final class FeatureCommand extends AdminTool {
             name = "upgrade",
             description = "Raises the levels of features.",
             footer = {
-                "# Ask whether the cluster can move to the metadata of release 3.9",
-                "kafka-features.sh --bootstrap-server localhost:9092 upgrade --metadata 3.9 --dry-run"
+                "# Ask whether the consumer protocol of KIP-848 can be enabled",
+                "kafka-features.sh --bootstrap-server localhost:9092 upgrade --feature group.version=1 --dry-run"
             })
     static final class Upgrade extends Change {
         @Option(
@@ -149,8 +149,8 @@ public final class FeatureCommand extends AdminTool {
             name = "downgrade",
             description = "Lowers the levels of features.",
             footer = {
-                "# Ask whether the cluster can return to the metadata of release 3.8",
-                "kafka-features.sh --bootstrap-server localhost:9092 downgrade --metadata 3.8 --dry-run"
+                "# Ask whether a feature can go down to level 0",
+                "kafka-features.sh --bootstrap-server localhost:9092 downgrade --feature group.version=0 --dry-run"
             })
     static final class Downgrade extends Change {
         @Option(
@@ -179,7 +179,7 @@ public final class FeatureCommand extends AdminTool {
             description = "Turns features off, which sets their level to 0.",
             footer = {
                 "# Ask whether a feature can be turned off",
-                "kafka-features.sh --bootstrap-server localhost:9092 disable --feature kraft.version --dry-run"
+                "kafka-features.sh --bootstrap-server localhost:9092 disable --feature group.version --dry-run"
             })
     static final class Disable extends Change {
         @Option(names = "--feature", paramLabel = "NAME", description = "A feature to turn off. Required. Repeatable.")

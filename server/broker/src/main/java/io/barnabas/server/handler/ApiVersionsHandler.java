@@ -3,30 +3,38 @@ package io.barnabas.server.handler;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
+import io.barnabas.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
+import io.barnabas.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.feature.ClusterFeature;
+import io.barnabas.server.feature.FeatureLevels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * ApiVersions 0 to 4: lists exactly the APIs and versions that this broker serves (KIP-35, KIP-511).
  *
- * <p>Features are those of a broker of Apache Kafka 3.9 in ZooKeeper mode that never had {@code UpdateFeatures} called:
- * none supported, none finalized, in epoch 0.
+ * <p>It also lists the features of the cluster (KIP-584).
  */
 public final class ApiVersionsHandler implements RequestHandler<ApiVersionsRequestData> {
     private static final short FIRST_VERSION_WITH_CLIENT_INFORMATION = 3;
+    /** Clients of older versions fail on a feature whose lowest level is 0 (KAFKA-17011). */
+    private static final short FIRST_VERSION_WITH_LEVEL_0 = 4;
     /** KIP-511: names and versions start and end with a letter or digit, and may also contain dots and hyphens. */
     private static final Pattern CLIENT_INFORMATION = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final List<ApiVersion> served;
     private final ApiVersion itself;
+    private final Supplier<FeatureLevels> features;
 
     /** Advertises these handlers, and itself. */
-    ApiVersionsHandler(List<? extends RequestHandler<?>> others) {
+    ApiVersionsHandler(List<? extends RequestHandler<?>> others, Supplier<FeatureLevels> features) {
+        this.features = features;
         List<ApiVersion> versions = new ArrayList<>();
         others.forEach(handler -> versions.add(versionsOf(handler)));
         versions.add(versionsOf(this));
@@ -55,7 +63,7 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         } else if (version >= FIRST_VERSION_WITH_CLIENT_INFORMATION) {
             respondToNamedClient(context, request);
         } else {
-            context.respond(response());
+            context.respond(response(context.apiVersion()));
         }
     }
 
@@ -68,15 +76,33 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         if (isValid(request.clientSoftwareName()) && isValid(request.clientSoftwareVersion())) {
             context.onClientInformation(
                     new ClientInformation(request.clientSoftwareName(), request.clientSoftwareVersion()));
-            context.respond(response());
+            context.respond(response(context.apiVersion()));
         } else {
             context.respond(new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
         }
     }
 
     /** Not shared, because each client has its own throttle time. */
-    private ApiVersionsResponseData response() {
-        return new ApiVersionsResponseData().setApiKeys(served).setFinalizedFeaturesEpoch(0);
+    private ApiVersionsResponseData response(short version) {
+        FeatureLevels levels = features.get();
+        ApiVersionsResponseData response =
+                new ApiVersionsResponseData().setApiKeys(served).setFinalizedFeaturesEpoch(levels.epoch());
+        for (ClusterFeature feature : ClusterFeature.values()) {
+            response.supportedFeatures()
+                    .add(new SupportedFeatureKey()
+                            .setName(feature.featureName())
+                            .setMinVersion((short) (version >= FIRST_VERSION_WITH_LEVEL_0 ? 0 : 1))
+                            .setMaxVersion(feature.maxLevel()));
+            short level = levels.of(feature);
+            if (level > 0) {
+                response.finalizedFeatures()
+                        .add(new FinalizedFeatureKey()
+                                .setName(feature.featureName())
+                                .setMinVersionLevel(level)
+                                .setMaxVersionLevel(level));
+            }
+        }
+        return response;
     }
 
     private static boolean isValid(String clientInformation) {

@@ -3,6 +3,7 @@ package io.barnabas.server.handler;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The table of request handlers by API key. It creates the ApiVersions handler from the others. Immutable, so network threads
@@ -32,7 +34,8 @@ public final class RequestHandlers {
                 authorizer,
                 observer,
                 new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM),
-                null);
+                null,
+                () -> FeatureLevels.NONE);
     }
 
     /**
@@ -43,6 +46,7 @@ public final class RequestHandlers {
      * @param observer sees every request
      * @param quotas limit the clients of all requests and connections
      * @param plugins has the threads for an authorizer or a quota callback that may block; can be null without them
+     * @param features for ApiVersions
      * @throws IllegalArgumentException if two handlers serve one API, or if a range of versions is empty or wider than
      *     the protocol
      */
@@ -51,13 +55,14 @@ public final class RequestHandlers {
             Authorizer authorizer,
             RequestObserver observer,
             ClientQuotas quotas,
-            PluginHost plugins) {
+            PluginHost plugins,
+            Supplier<FeatureLevels> features) {
         this.authorizer = authorizer;
         this.observer = observer;
         this.quotas = quotas;
         this.plugins = plugins;
         List<RequestHandler<?>> sorted = new ArrayList<>(handlers);
-        sorted.add(new ApiVersionsHandler(handlers));
+        sorted.add(new ApiVersionsHandler(handlers, features));
         sorted.sort(Comparator.comparingInt(handler -> handler.apiKey().id));
         this.handlers = List.copyOf(sorted);
         this.byId = new ArrayList<>(Collections.nCopies(ApiKeys.ID_LIMIT, null));

@@ -24,7 +24,9 @@ final class RecordedAnswers {
     private static final Set<String> COUNTED =
             Set.of("topics", "partitions", "results", "groups", "resources", "transactionStates", "tokens", "entries");
 
-    private static final Set<String> IGNORED = Set.of("configs", "matchingAcls");
+    /** They need no permission of their own. Apache's brokers with ZooKeeper have no features. */
+    private static final Set<String> IGNORED =
+            Set.of("configs", "matchingAcls", "supportedFeatures", "finalizedFeatures");
 
     private final Map<String, String> topicsById = new TreeMap<>();
 

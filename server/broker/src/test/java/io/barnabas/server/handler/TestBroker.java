@@ -148,7 +148,8 @@ public final class TestBroker implements AutoCloseable {
                 schemaIds,
                 new LocalBroker(replicaManager, controllerThread)));
         features.start(services);
-        handlers = new RequestHandlers(served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null);
+        handlers = new RequestHandlers(
+                served, Authorizer.ALLOW_ALL, RequestObserver.NONE, quotas, null, features::featureLevels);
         socketServer = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -207,7 +208,8 @@ public final class TestBroker implements AutoCloseable {
 
     private ClusterCoordination coordination() {
         InvocationHandler fakes = (proxy, method, args) -> switch (method.getName()) {
-            case "producerIdAllocator" -> cluster;
+            case "producerIdAllocator", "configStore" -> cluster;
+            case "featureObstacles" -> CompletableFuture.completedFuture(Map.of());
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());

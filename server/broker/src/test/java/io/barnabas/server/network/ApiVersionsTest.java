@@ -43,7 +43,9 @@ class ApiVersionsTest {
                 assertEquals(ApiKeys.METADATA.oldestVersion(), metadata.minVersion());
                 assertEquals(ApiKeys.METADATA.latestVersion(), metadata.maxVersion());
                 assertEquals(0, response.throttleTimeMs());
-                assertTrue(response.supportedFeatures().isEmpty());
+                // Old clients fail on a lowest level of 0.
+                var feature = response.supportedFeatures().find("group.version");
+                assertEquals(version < 3 ? -1 : version == 3 ? 1 : 0, feature == null ? -1 : feature.minVersion());
                 assertTrue(response.finalizedFeatures().isEmpty());
                 assertEquals(version >= 3 ? 0 : -1, response.finalizedFeaturesEpoch());
             }
@@ -67,7 +69,7 @@ class ApiVersionsTest {
         }
     }
 
-    /** The last bytes of Apache's answer: epoch 0 of the finalized features as the only tagged field. */
+    /** The last bytes of Apache's answer: epoch 0 of the finalized features as the last tagged field. */
     @Test
     void shouldEndAsApachesAnswerDoes() {
         try (TestSocketServer broker = TestSocketServer.start();
@@ -76,8 +78,8 @@ class ApiVersionsTest {
             client.send(request((short) 3, "x", "1"));
             byte[] response = client.receive();
             // Then
-            ByteBuffer tail = ByteBuffer.wrap(response, response.length - 15, 15);
-            assertEquals(ByteBuffer.wrap(new byte[] {0, 0, 0, 0, 1, 1, 8, 0, 0, 0, 0, 0, 0, 0, 0}), tail);
+            ByteBuffer tail = ByteBuffer.wrap(response, response.length - 10, 10);
+            assertEquals(ByteBuffer.wrap(new byte[] {1, 8, 0, 0, 0, 0, 0, 0, 0, 0}), tail);
         }
     }
 

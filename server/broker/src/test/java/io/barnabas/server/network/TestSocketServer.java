@@ -12,6 +12,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
@@ -61,7 +62,8 @@ final class TestSocketServer implements AutoCloseable {
                         builder.authorizer,
                         builder.observer,
                         builder.quotas,
-                        builder.plugins),
+                        builder.plugins,
+                        () -> FeatureLevels.NONE),
                 builder.time,
                 builder.transport,
                 SWEEP_INTERVAL_MS);

@@ -195,7 +195,11 @@ class AdminToolsIT {
 
     @Test
     void shouldSayWhyFeaturesCannotBeUpdated() {
-        says(features("describe"), 0, List.of());
+        says(
+                features("describe"),
+                0,
+                List.of(
+                        "Feature: group.version\tSupportedMinVersion: 0\tSupportedMaxVersion: 1\tFinalizedVersionLevel: 1\tEpoch: 1"));
         RunningProcess upgrade = says(
                 features("upgrade", "--metadata", "3.9", "--feature", "a=1"),
                 1,

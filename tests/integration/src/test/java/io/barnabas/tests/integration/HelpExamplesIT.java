@@ -42,18 +42,9 @@ class HelpExamplesIT {
 
     private record Refusal(int exitCode, String text) {}
 
-    private static final Refusal NO_FEATURES = new Refusal(1, "Could not apply finalized feature update");
-
     /** Subcommands that every cluster with ZooKeeper refuses, so no example can succeed. */
-    private static final Map<String, Refusal> REFUSED = Map.of(
-            "kafka-cluster.sh unregister",
-            new Refusal(0, "does not support the broker unregistration API"),
-            "kafka-features.sh upgrade",
-            NO_FEATURES,
-            "kafka-features.sh downgrade",
-            NO_FEATURES,
-            "kafka-features.sh disable",
-            new Refusal(1, "Can not delete non-existing finalized feature"));
+    private static final Map<String, Refusal> REFUSED =
+            Map.of("kafka-cluster.sh unregister", new Refusal(0, "does not support the broker unregistration API"));
 
     /** Commands that need no option. With an empty command line they would use the default ports. */
     private static final List<String> WITHOUT_OPTIONS = List.of("kafka-dev.sh");

@@ -48,6 +48,12 @@ public final class GroupConfigs {
                     MEDIUM,
                     "A member silent for this long is removed (KIP-848), milliseconds.")
             .atLeast(1);
+    public static final ConfigKey<List<String>> GROUP_COORDINATOR_REBALANCE_PROTOCOLS = list(
+                    "group.coordinator.rebalance.protocols",
+                    List.of("classic"),
+                    MEDIUM,
+                    "If it is set, this broker offers consumer groups (KIP-848) and share groups only if the list names them.")
+            .eachOneOf("consumer", "classic", "share", "unknown");
     public static final ConfigKey<Integer> GROUP_INITIAL_REBALANCE_DELAY_MS = int32(
             "group.initial.rebalance.delay.ms",
             3000,
@@ -98,12 +104,7 @@ public final class GroupConfigs {
                     .atLeast(0),
             bool("group.coordinator.new.enable", false, MEDIUM, "Use the coordinator of KIP-848.")
                     .hidden(),
-            list(
-                            "group.coordinator.rebalance.protocols",
-                            List.of("classic"),
-                            MEDIUM,
-                            "Rebalance protocols offered to consumers.")
-                    .eachOneOf("consumer", "classic", "share", "unknown"),
+            GROUP_COORDINATOR_REBALANCE_PROTOCOLS,
             int32("group.coordinator.threads", 1, MEDIUM, "Threads of the group coordinator.")
                     .atLeast(1),
             GROUP_INITIAL_REBALANCE_DELAY_MS,

@@ -2,6 +2,8 @@ package io.barnabas.server.coordinator.group;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.ListGroupsRequestData;
+import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -13,6 +15,7 @@ import io.barnabas.coordinator.group.GroupCounts;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.GroupConfigs;
@@ -27,6 +30,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -183,6 +187,20 @@ public final class GroupCoordinator {
                     shard -> question.ask(shard, answer -> responses.set(index, answer)),
                     error -> responses.set(index, null));
         }
+    }
+
+    /** Finds the groups of a type, such as {@code consumer}, in the partitions that are loaded. */
+    public void groupIds(String type, Consumer<List<String>> done) {
+        ListGroupsRequestData request = new ListGroupsRequestData().setTypesFilter(List.of(type));
+        GroupRequest from = new GroupRequest(nowMs(), (short) 0, "", "");
+        this.<List<ListedGroup>>runAll(
+                (shard, reply) -> shard.listGroups(from, request, reply),
+                (error, lists) -> done.accept(lists.stream()
+                        .filter(Objects::nonNull)
+                        .flatMap(List::stream)
+                        .map(ListedGroup::groupId)
+                        .sorted()
+                        .toList()));
     }
 
     /** The request that {@link #runAll} sends to every shard. */

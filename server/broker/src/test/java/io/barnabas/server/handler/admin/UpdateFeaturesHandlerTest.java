@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UpdateFeaturesHandlerTest {
-    private static final UpdateFeaturesHandler HANDLER = new UpdateFeaturesHandler(() -> true);
+    private static final UpdateFeaturesHandler HANDLER = new UpdateFeaturesHandler(() -> true, null);
 
     private static String refusal(int version, FeatureUpdateKey update) {
         UpdateFeaturesResponseData response = new FakeContext(ApiKeys.UPDATE_FEATURES, version)
@@ -31,7 +31,7 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
-    void shouldSayWhyNoFeatureCanBeUpdated() {
+    void shouldSayWhyAnUnknownFeatureCannotBeUpdated() {
         String unsupported = "Could not apply finalized feature update because the provided feature is not supported.";
         assertEquals(unsupported, refusal(1, update("metadata.version", 21, 1)));
         assertEquals(unsupported, refusal(1, update("f", 5, 3)));
@@ -54,7 +54,7 @@ class UpdateFeaturesHandlerTest {
         assertEquals(
                 Errors.NOT_CONTROLLER,
                 new FakeContext(ApiKeys.UPDATE_FEATURES, 1)
-                        .handledBy(new UpdateFeaturesHandler(() -> false), new UpdateFeaturesRequestData())
+                        .handledBy(new UpdateFeaturesHandler(() -> false, null), new UpdateFeaturesRequestData())
                         .failure());
     }
 }

@@ -1,0 +1,109 @@
+package io.barnabas.coordination.broker;
+
+import io.barnabas.coordination.store.ClusterView;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** One search for brokers that cannot serve features, or of which nobody can tell, because they are down. */
+final class FeatureObstacles {
+    private static final int TOPICS_PER_READ = 1_000;
+
+    private final MetadataStore store;
+    private final List<String> features;
+    private final Set<Integer> registered = new HashSet<>();
+    private final Map<String, String> obstacles = new TreeMap<>();
+
+    FeatureObstacles(MetadataStore store, List<String> features) {
+        this.store = store;
+        this.features = features;
+    }
+
+    /** See {@link io.barnabas.coordination.ClusterCoordination#featureObstacles}. */
+    CompletableFuture<Map<String, String>> find(boolean assigned) {
+        return store.children(BrokerIdZNode.PARENT)
+                .thenCompose(names -> checkRegistered(List.copyOf(ClusterView.brokerIds(names))))
+                .thenCompose(nothing -> assigned && !allHaveOne() ? checkAssigned() : done())
+                .thenApply(nothing -> obstacles);
+    }
+
+    private CompletableFuture<Void> checkRegistered(List<Integer> ids) {
+        // In this order, a profile is never older than the registration that was written with it.
+        return store.getAll(ids.stream().map(BrokerIdZNode::path).toList()).thenCompose(brokers -> store.getAll(
+                        ids.stream().map(BrokerProfileZNode::path).toList())
+                .thenAccept(profiles -> {
+                    for (int i = 0; i < ids.size(); i++) {
+                        if (brokers.get(i).isPresent()) {
+                            check(ids.get(i), brokers.get(i).get(), profiles.get(i));
+                        }
+                    }
+                }));
+    }
+
+    private void check(int id, Node registration, Optional<Node> profile) {
+        registered.add(id);
+        if (profile.isEmpty()
+                || profile.get().stat().mzxid() < registration.stat().czxid()) {
+            addForAll("broker " + id + " runs Apache Kafka");
+            return;
+        }
+        List<String> served = Unreadable.skip(
+                        () -> BrokerProfileZNode.features(id, profile.get().data()))
+                .orElse(List.of());
+        for (String feature : features) {
+            if (!served.contains(feature)) {
+                obstacles.putIfAbsent(
+                        feature,
+                        "broker " + id + " does not offer it. That needs inter.broker.protocol.version 3.5 or later,"
+                                + " and group.coordinator.rebalance.protocols must not exclude it");
+            }
+        }
+    }
+
+    private CompletableFuture<Void> checkAssigned() {
+        return store.children(TopicZNode.PARENT).thenCompose(topics -> {
+            CompletableFuture<Void> chain = done();
+            for (List<String> chunk : Futures.chunks(topics.stream().sorted().toList(), TOPICS_PER_READ)) {
+                chain = chain.thenCompose(nothing -> allHaveOne() ? done() : checkAssigned(chunk));
+            }
+            return chain;
+        });
+    }
+
+    private CompletableFuture<Void> checkAssigned(List<String> topics) {
+        return store.getAll(topics.stream().map(TopicZNode::path).toList()).thenAccept(nodes -> {
+            for (int i = 0; i < topics.size(); i++) {
+                String topic = topics.get(i);
+                nodes.get(i).flatMap(node -> Unreadable.skip(() -> TopicZNode.decode(topic, node.data()))).stream()
+                        .flatMap(assignment -> assignment.partitions().values().stream())
+                        .flatMap(assignment -> assignment.replicas().stream())
+                        .filter(id -> !registered.contains(id))
+                        .findFirst()
+                        .ifPresent(id -> addForAll("broker " + id + " is down and has a replica of " + topic));
+            }
+        });
+    }
+
+    private void addForAll(String obstacle) {
+        features.forEach(feature -> obstacles.putIfAbsent(feature, obstacle));
+    }
+
+    private boolean allHaveOne() {
+        return obstacles.size() == features.size();
+    }
+
+    private static CompletableFuture<Void> done() {
+        return CompletableFuture.completedFuture(null);
+    }
+}

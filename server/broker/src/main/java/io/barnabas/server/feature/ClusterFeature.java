@@ -1,0 +1,61 @@
+package io.barnabas.server.feature;
+
+import io.barnabas.common.MetadataVersion;
+import io.barnabas.common.config.ConfigKey;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.GroupConfigs;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A feature that has a level in {@code kafka-features.sh}. Level 0 is off. */
+public enum ClusterFeature {
+    /** The consumer protocol of KIP-848. */
+    CONSUMER_GROUPS("group.version", 1, "consumer");
+
+    private final String featureName;
+    private final short maxLevel;
+    private final String groupType;
+
+    ClusterFeature(String featureName, int maxLevel, String groupType) {
+        this.featureName = featureName;
+        this.maxLevel = (short) maxLevel;
+        this.groupType = groupType;
+    }
+
+    /** The name in Kafka 4, such as {@code group.version}. */
+    public String featureName() {
+        return featureName;
+    }
+
+    public short maxLevel() {
+        return maxLevel;
+    }
+
+    /** The type of its groups in ListGroups. */
+    public String groupType() {
+        return groupType;
+    }
+
+    public static Optional<ClusterFeature> named(String name) {
+        return Stream.of(values()).filter(each -> each.featureName.equals(name)).findFirst();
+    }
+
+    /**
+     * Whether a broker with these settings serves it. Below protocol 3.5, the cluster may go back to a release of Apache Kafka
+     * that loses the committed offsets of a whole partition when it finds one of the new records.
+     */
+    public boolean isOfferedWith(KafkaConfig config) {
+        ConfigKey<List<String>> protocols = GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS;
+        return config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_5_IV0)
+                && (!config.isSet(protocols) || config.get(protocols).contains(groupType));
+    }
+
+    /** The names of the features that a broker with these settings serves. */
+    public static List<String> offeredWith(KafkaConfig config) {
+        return Stream.of(values())
+                .filter(feature -> feature.isOfferedWith(config))
+                .map(ClusterFeature::featureName)
+                .toList();
+    }
+}

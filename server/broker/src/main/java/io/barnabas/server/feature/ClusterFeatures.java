@@ -1,0 +1,264 @@
+package io.barnabas.server.feature;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.metadata.MetadataCache;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This broker's view of the features. It enables a feature by itself once every broker that is registered or has a replica
+ * offers it. It never disables one, because that would end running consumers. Any thread may call it.
+ */
+public final class ClusterFeatures implements ConfigChangeListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterFeatures.class);
+
+    /** No event tells that the last replica has left a broker that is down. */
+    private static final long CHECK_INTERVAL_MS = 30_000;
+
+    private static final long REFUSAL_LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Finds the groups of a feature that this broker coordinates. */
+    @FunctionalInterface
+    public interface Groups {
+        void list(ClusterFeature feature, Consumer<List<String>> groupIds);
+    }
+
+    private final ClusterCoordination coordination;
+    private final MetadataCache metadata;
+    private final ScheduledExecutorService scheduler;
+    private final Time time;
+    private final List<String> offered;
+    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private final AtomicLong refusalLoggedNs;
+
+    private volatile FeatureLevels levels = FeatureLevels.NONE;
+    /** By the name of a feature, as the last check has found them. */
+    private volatile Map<String, String> obstacles = Map.of();
+    /** The obstacles of enabled features that the log has named. */
+    private Map<String, String> warned = Map.of();
+
+    public ClusterFeatures(
+            KafkaConfig config,
+            ClusterCoordination coordination,
+            MetadataCache metadata,
+            ScheduledExecutorService scheduler,
+            Time time) {
+        this.coordination = coordination;
+        this.metadata = metadata;
+        this.scheduler = scheduler;
+        this.time = time;
+        this.offered = ClusterFeature.offeredWith(config);
+        this.refusalLoggedNs = new AtomicLong(time.nanoseconds() - REFUSAL_LOG_INTERVAL_NS);
+    }
+
+    /** Call once, when this broker is registered. */
+    public void start(Groups groups) {
+        coordination.configStore().addListener(this);
+        metadata.addListener((image, delta) -> {
+            if (delta.hasBrokerChanges()) {
+                scheduler.execute(() -> {
+                    check();
+                    warnOfObstacles(groups);
+                });
+            }
+        });
+        scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        onMissedChanges().thenCompose(nothing -> check()).whenComplete((nothing, thrown) -> {
+            if (thrown == null) {
+                loaded.complete(null);
+            } else {
+                loaded.completeExceptionally(thrown);
+            }
+        });
+    }
+
+    /** Completes after the first check. Clients must wait for that, because they give up when a feature is off. */
+    public CompletableFuture<Void> loaded() {
+        return loaded;
+    }
+
+    public FeatureLevels levels() {
+        return levels;
+    }
+
+    public boolean isOn(ClusterFeature feature) {
+        return levels.of(feature) > 0 && offered.contains(feature.featureName());
+    }
+
+    /**
+     * Refuses a request that needs a feature that is off. It logs the reason too, because not all clients show it.
+     *
+     * @throws ApiException UNSUPPORTED_VERSION
+     */
+    public void throwIfOff(ClusterFeature feature, String clientId) {
+        if (isOn(feature)) {
+            return;
+        }
+        String message = "The feature " + feature.featureName() + " is off, because " + whyOff(feature) + ".";
+        long last = refusalLoggedNs.get();
+        long now = time.nanoseconds();
+        if (now - last >= REFUSAL_LOG_INTERVAL_NS && refusalLoggedNs.compareAndSet(last, now)) {
+            LOG.warn("Refusing a request of client {} for a {} group. {}", clientId, feature.groupType(), message);
+        }
+        throw new ApiException(Errors.UNSUPPORTED_VERSION, message);
+    }
+
+    private String whyOff(ClusterFeature feature) {
+        String name = feature.featureName();
+        if (levels.levels().containsKey(feature) && levels.of(feature) == 0) {
+            return "it was disabled. To enable it, run kafka-features.sh upgrade --feature " + name + "="
+                    + feature.maxLevel();
+        }
+        return obstacles.getOrDefault(name, "not all brokers are known to offer it");
+    }
+
+    /**
+     * Changes a level.
+     *
+     * @param level from 0 to the feature's maximum
+     * @return fails with INVALID_UPDATE_VERSION if the level rises and a broker does not offer the feature
+     */
+    public CompletableFuture<Void> update(ClusterFeature feature, short level, boolean validateOnly) {
+        CompletableFuture<Map<String, String>> found = level > levels.of(feature)
+                ? coordination.featureObstacles(List.of(feature.featureName()), true)
+                : CompletableFuture.completedFuture(Map.of());
+        return found.thenCompose(reasons -> {
+            if (!reasons.isEmpty()) {
+                throw new ApiException(
+                        Errors.INVALID_UPDATE_VERSION,
+                        "The feature needs all brokers, but " + reasons.get(feature.featureName()) + ".");
+            }
+            return validateOnly
+                    ? CompletableFuture.completedFuture(null)
+                    : store(stored -> FeatureLevels.change(stored, Map.of(feature, level)));
+        });
+    }
+
+    private CompletableFuture<Void> store(UnaryOperator<Map<String, String>> change) {
+        return coordination.configStore().alter(ConfigEntity.features(), change).thenAccept(this::apply);
+    }
+
+    /** Enables the features that have never been on, if nothing is in their way. Never fails: the next check tries again. */
+    private CompletableFuture<Void> check() {
+        List<String> waiting = names(feature -> !levels.levels().containsKey(feature));
+        if (waiting.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        // While a broker with replicas is known to be down, it is not worth reading all topics from the store.
+        Optional<String> down = brokerThatIsDown();
+        return coordination
+                .featureObstacles(waiting, down.isEmpty())
+                .thenCompose(found -> {
+                    Map<String, String> all = new HashMap<>(found);
+                    down.ifPresent(reason -> waiting.forEach(name -> all.putIfAbsent(name, reason)));
+                    obstacles = all;
+                    List<String> possible = waiting.stream()
+                            .filter(name -> !all.containsKey(name))
+                            .toList();
+                    return possible.isEmpty()
+                            ? CompletableFuture.completedFuture(null)
+                            : store(stored -> enable(stored, possible));
+                })
+                .exceptionally(thrown -> {
+                    LOG.warn("Could not check whether {} can be enabled: {}", waiting, thrown.toString());
+                    return null;
+                });
+    }
+
+    /** An operator may have disabled a feature since the check began. */
+    private static Map<String, String> enable(Map<String, String> stored, List<String> names) {
+        Map<ClusterFeature, Short> changes = new EnumMap<>(ClusterFeature.class);
+        for (ClusterFeature feature : ClusterFeature.values()) {
+            if (names.contains(feature.featureName()) && !stored.containsKey(feature.featureName())) {
+                changes.put(feature, feature.maxLevel());
+            }
+        }
+        return FeatureLevels.change(stored, changes);
+    }
+
+    private Optional<String> brokerThatIsDown() {
+        MetadataImage image = metadata.image();
+        Set<Integer> down = new TreeSet<>();
+        image.forEachTopic(topic -> topic.partitions().forEach(partition -> down.addAll(partition.replicas())));
+        down.removeAll(image.brokers().keySet());
+        return down.stream().findFirst().map(id -> "broker " + id + " is down and has replicas");
+    }
+
+    private void warnOfObstacles(Groups groups) {
+        List<String> enabled = names(feature -> levels.of(feature) > 0);
+        if (enabled.isEmpty()) {
+            return;
+        }
+        coordination.featureObstacles(enabled, false).thenAccept(found -> {
+            obstacles = Map.copyOf(found);
+            if (isNew(found)) {
+                found.forEach((name, reason) -> groups.list(
+                        ClusterFeature.named(name).orElseThrow(),
+                        ids -> LOG.warn(
+                                "The feature {} is on, but {}. Its groups stop when that broker coordinates them or"
+                                        + " leads their partitions. The groups of this coordinator: {}."
+                                        + " See docs/mixed-clusters.md",
+                                name,
+                                reason,
+                                ids)));
+            }
+        });
+    }
+
+    private synchronized boolean isNew(Map<String, String> found) {
+        boolean changed = !found.equals(warned);
+        warned = found;
+        return changed;
+    }
+
+    private static List<String> names(Predicate<ClusterFeature> filter) {
+        return Stream.of(ClusterFeature.values())
+                .filter(filter)
+                .map(ClusterFeature::featureName)
+                .toList();
+    }
+
+    @Override
+    public void onConfigChange(ConfigEntity entity, Map<String, String> configs) {
+        if (entity.equals(ConfigEntity.features())) {
+            apply(configs);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> onMissedChanges() {
+        return coordination.configStore().read(ConfigEntity.features()).thenAccept(this::apply);
+    }
+
+    private synchronized void apply(Map<String, String> stored) {
+        FeatureLevels next = FeatureLevels.decode(stored);
+        // The result of this broker's own write can arrive after the notification of a later one.
+        if (next.epoch() > levels.epoch()) {
+            levels = next;
+            LOG.info("The levels of the cluster's features are {}", new TreeMap<>(stored));
+        }
+    }
+}

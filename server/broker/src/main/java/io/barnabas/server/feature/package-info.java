@@ -1,0 +1,8 @@
+/**
+ * The features that need every broker of a cluster (KIP-584). Their levels are not in {@code /feature}, because Apache's
+ * brokers with ZooKeeper exit when they find one there.
+ */
+@NullMarked
+package io.barnabas.server.feature;
+
+import org.jspecify.annotations.NullMarked;
