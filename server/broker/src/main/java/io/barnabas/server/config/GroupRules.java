@@ -6,10 +6,14 @@ import io.barnabas.server.config.keys.GroupConfigs;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
 
-/** Checks the minimum, default and maximum of each duration of the group coordinator. */
+/** Checks the settings of the group coordinator, such as the minimum, default and maximum of each duration. */
 final class GroupRules {
     /** In each row, no key may be greater than the next. */
     private static final List<List<ConfigKey<Integer>>> ASCENDING = List.of(
+            List.of(
+                    GroupConfigs.GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS,
+                    GroupConfigs.GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
+                    GroupConfigs.GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS),
             List.of(
                     GroupConfigs.GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
                     GroupConfigs.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
@@ -43,6 +47,16 @@ final class GroupRules {
                             keys.get(i).name(), larger, "it must not be less than " + keys.get(i - 1) + ", " + smaller);
                 }
             }
+        }
+        ConfigKey<Integer> heartbeat = GroupConfigs.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS;
+        ConfigKey<Integer> session = GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS;
+        if (config.get(heartbeat) >= config.get(session)) {
+            throw ConfigException.invalidValue(
+                    heartbeat.name(), config.get(heartbeat), "it must be less than " + session + ", " + config.get(session));
+        }
+        if (config.get(GroupConfigs.GROUP_CONSUMER_ASSIGNORS).isEmpty()) {
+            throw ConfigException.invalidValue(
+                    GroupConfigs.GROUP_CONSUMER_ASSIGNORS.name(), "", "it must name uniform, range or both");
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.barnabas.server.feature;
 
 import io.barnabas.common.MetadataVersion;
-import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.GroupConfigs;
 import java.util.List;
@@ -46,9 +45,9 @@ public enum ClusterFeature {
      * that loses the committed offsets of a whole partition when it finds one of the new records.
      */
     public boolean isOfferedWith(KafkaConfig config) {
-        ConfigKey<List<String>> protocols = GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS;
         return config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_5_IV0)
-                && (!config.isSet(protocols) || config.get(protocols).contains(groupType));
+                && config.get(GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS)
+                        .contains(groupType);
     }
 
     /** The names of the features that a broker with these settings serves. */

@@ -27,7 +27,7 @@ public final class BrokerConfigDef {
             SaslConfigs.KEYS,
             SslConfigs.KEYS);
 
-    /** The 329 keys of Apache Kafka 3.9.2. */
+    /** The 329 keys of Apache Kafka 3.9.2, and those of Kafka 4's groups. */
     public static final ConfigDef DEF = ConfigDef.of(all());
 
     private BrokerConfigDef() {}

@@ -12,12 +12,34 @@ import java.util.List;
 
 /** Consumer groups: sessions, sizes, rebalances. */
 public final class GroupConfigs {
+    public static final ConfigKey<Integer> GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.consumer.assignment.interval.ms",
+                    1000,
+                    MEDIUM,
+                    "Shortest pause between two assignments of one group (KIP-848), milliseconds.")
+            .atLeast(0);
+    public static final ConfigKey<List<String>> GROUP_CONSUMER_ASSIGNORS = list(
+                    "group.consumer.assignors",
+                    List.of("uniform", "range"),
+                    MEDIUM,
+                    "Assignors of consumer groups (KIP-848), the default first.")
+            .eachOneOf(
+                    "uniform",
+                    "range",
+                    "org.apache.kafka.coordinator.group.assignor.UniformAssignor",
+                    "org.apache.kafka.coordinator.group.assignor.RangeAssignor");
     public static final ConfigKey<Integer> GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS = int32(
                     "group.consumer.heartbeat.interval.ms",
                     5000,
                     MEDIUM,
                     "Pause between heartbeats told to members (KIP-848), milliseconds.")
             .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.consumer.max.assignment.interval.ms",
+                    15_000,
+                    MEDIUM,
+                    "Upper bound of assignment intervals (KIP-848), milliseconds.")
+            .atLeast(0);
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS = int32(
                     "group.consumer.max.heartbeat.interval.ms",
                     15_000,
@@ -30,6 +52,21 @@ public final class GroupConfigs {
                     MEDIUM,
                     "Upper bound of session time-outs (KIP-848), milliseconds.")
             .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SIZE = int32(
+                    "group.consumer.max.size", Integer.MAX_VALUE, MEDIUM, "Most members of one group (KIP-848).")
+            .atLeast(1);
+    public static final ConfigKey<String> GROUP_CONSUMER_MIGRATION_POLICY = string(
+                    "group.consumer.migration.policy",
+                    "bidirectional",
+                    MEDIUM,
+                    "Whether groups with members may move between the classic protocol and KIP-848's.")
+            .validatedBy(Validators.oneOfIgnoringCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL"));
+    public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.consumer.min.assignment.interval.ms",
+                    0,
+                    MEDIUM,
+                    "Lower bound of assignment intervals (KIP-848), milliseconds.")
+            .atLeast(0);
     public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS = int32(
                     "group.consumer.min.heartbeat.interval.ms",
                     5000,
@@ -42,6 +79,13 @@ public final class GroupConfigs {
                     MEDIUM,
                     "Lower bound of session time-outs (KIP-848), milliseconds.")
             .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS = int32(
+                    "group.consumer.regex.refresh.interval.ms",
+                    600_000,
+                    MEDIUM,
+                    "How often a group matches its regular expressions again (KIP-848), milliseconds.")
+            .atLeast(10_000)
+            .hidden();
     public static final ConfigKey<Integer> GROUP_CONSUMER_SESSION_TIMEOUT_MS = int32(
                     "group.consumer.session.timeout.ms",
                     45_000,
@@ -50,10 +94,10 @@ public final class GroupConfigs {
             .atLeast(1);
     public static final ConfigKey<List<String>> GROUP_COORDINATOR_REBALANCE_PROTOCOLS = list(
                     "group.coordinator.rebalance.protocols",
-                    List.of("classic"),
+                    List.of("classic", "consumer"),
                     MEDIUM,
-                    "If it is set, this broker offers consumer groups (KIP-848) and share groups only if the list names them.")
-            .eachOneOf("consumer", "classic", "share", "unknown");
+                    "This broker offers consumer groups (KIP-848) only if the list has the word consumer.")
+            .eachOneOf("consumer", "classic", "share", "unknown", "streams");
     public static final ConfigKey<Integer> GROUP_INITIAL_REBALANCE_DELAY_MS = int32(
             "group.initial.rebalance.delay.ms",
             3000,
@@ -74,27 +118,18 @@ public final class GroupConfigs {
             "Shortest session time-out a consumer may ask for, milliseconds.");
 
     static final List<ConfigKey<?>> KEYS = List.of(
-            list(
-                    "group.consumer.assignors",
-                    List.of(
-                            "org.apache.kafka.coordinator.group.assignor.UniformAssignor",
-                            "org.apache.kafka.coordinator.group.assignor.RangeAssignor"),
-                    MEDIUM,
-                    "Assignors of consumer groups (KIP-848), the default first."),
+            GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
+            GROUP_CONSUMER_ASSIGNORS,
             GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
+            GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS,
             GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS,
             GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS,
-            int32("group.consumer.max.size", Integer.MAX_VALUE, MEDIUM, "Most members of one group (KIP-848).")
-                    .atLeast(1),
-            string(
-                            "group.consumer.migration.policy",
-                            "disabled",
-                            MEDIUM,
-                            "Whether groups may move between the classic protocol and KIP-848's.")
-                    .validatedBy(Validators.oneOfIgnoringCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL"))
-                    .hidden(),
+            GROUP_CONSUMER_MAX_SIZE,
+            GROUP_CONSUMER_MIGRATION_POLICY,
+            GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS,
             GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
             GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS,
+            GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS,
             GROUP_CONSUMER_SESSION_TIMEOUT_MS,
             int32(
                             "group.coordinator.append.linger.ms",
