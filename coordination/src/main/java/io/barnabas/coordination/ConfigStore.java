@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * Dynamic configuration of topics, brokers, users, clients and ips ({@code /config}). Futures fail with a {@link
+ * Dynamic configuration of topics, brokers, users, clients, ips and groups. Futures fail with a {@link
  * CoordinationException} if the store refuses a request or does not answer.
  */
 public interface ConfigStore {

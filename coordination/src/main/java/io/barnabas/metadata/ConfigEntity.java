@@ -4,10 +4,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that carries dynamic configuration: a topic, a broker, a user, a client id, an ip.
+ * Something that carries dynamic configuration: a topic, a broker, a user, a client id, an ip, a group.
  *
  * @param path the entity as the znodes and change notifications name it: {@code topics/orders}, {@code brokers/1},
- *     {@code brokers/<default>}, {@code users/alice/clients/app} (names of users and clients are percent-encoded)
+ *     {@code brokers/<default>}, {@code users/alice/clients/app} (names of users, clients and groups are percent-encoded)
  */
 public record ConfigEntity(String path) {
     public static final String DEFAULT = "<default>";
@@ -17,6 +17,9 @@ public record ConfigEntity(String path) {
 
     /** The type of the one entity that has the levels of the cluster's features. */
     public static final String FEATURES = "features";
+
+    /** The type of groups. */
+    public static final String GROUPS = "groups";
 
     public ConfigEntity {
         Objects.requireNonNull(path, "path");
@@ -58,12 +61,19 @@ public record ConfigEntity(String path) {
         return new ConfigEntity("ips/" + (ip == null ? DEFAULT : ip));
     }
 
+    /** A group by its plain (not encoded) id, which must not be empty. */
+    public static ConfigEntity group(String groupId) {
+        // ZooKeeper refuses these two names.
+        boolean isDots = groupId.equals(".") || groupId.equals("..");
+        return new ConfigEntity(GROUPS + "/" + (isDots ? groupId.replace(".", "%2E") : encoded(groupId)));
+    }
+
     /** The levels of the cluster's features. */
     public static ConfigEntity features() {
         return new ConfigEntity(FEATURES + "/cluster");
     }
 
-    /** {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips} or {@code features}. */
+    /** {@code topics}, {@code brokers}, {@code users}, {@code clients}, {@code ips}, {@code groups} or {@code features}. */
     public String type() {
         return path.substring(0, path.indexOf('/'));
     }
@@ -74,7 +84,7 @@ public record ConfigEntity(String path) {
     }
 
     /**
-     * The plain name of a user or client id in a path.
+     * The plain name of a user, client id or group in a path.
      *
      * @return null for {@link #DEFAULT}
      */

@@ -34,6 +34,7 @@ public final class StoreConfigStore implements ConfigStore {
     private final ConfigChanges changes;
     private final UnusedConfigs unused;
     private final ExtraTopicConfigs extras;
+    private final GroupConfigWrites groups;
 
     /** For commands, which add no listener. The timer then never starts its thread. */
     public StoreConfigStore(MetadataStore store, Time time) {
@@ -46,6 +47,7 @@ public final class StoreConfigStore implements ConfigStore {
         this.changes = new ConfigChanges(store, time, timer, metrics, this::read);
         this.unused = new UnusedConfigs(store);
         this.extras = new ExtraTopicConfigs(store);
+        this.groups = new GroupConfigWrites(store);
     }
 
     /**
@@ -72,6 +74,10 @@ public final class StoreConfigStore implements ConfigStore {
 
     private static boolean isTopic(ConfigEntity entity) {
         return entity.type().equals(ConfigEntity.TOPICS);
+    }
+
+    private static boolean isGroup(ConfigEntity entity) {
+        return entity.type().equals(ConfigEntity.GROUPS);
     }
 
     private CompletableFuture<Stored> stored(ConfigEntity entity, boolean hasExtras) {
@@ -123,6 +129,9 @@ public final class StoreConfigStore implements ConfigStore {
     @Override
     public CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity, UnaryOperator<Map<String, String>> change) {
+        if (isGroup(entity)) {
+            return groups.enqueue(() -> alter(entity, change, null, MAX_ATTEMPTS));
+        }
         return alter(entity, change, null, MAX_ATTEMPTS)
                 .thenCompose(after -> after.isEmpty()
                         ? unused.delete(entity).thenApply(nothing -> after)
@@ -168,6 +177,9 @@ public final class StoreConfigStore implements ConfigStore {
 
     private CompletableFuture<List<Write>> writes(Stored stored, Map<String, String> after) {
         ConfigEntity entity = stored.entity();
+        if (isGroup(entity)) {
+            return groups.writes(entity, stored.node(), after);
+        }
         if (!isTopic(entity)) {
             return CompletableFuture.completedFuture(writes(entity, stored.node(), after));
         }

@@ -25,7 +25,7 @@ public final class ConfigZNode {
     }
 
     static String parent(String type) {
-        return type.equals(ConfigEntity.FEATURES) ? OUR_PARENT : PARENT;
+        return type.equals(ConfigEntity.FEATURES) || type.equals(ConfigEntity.GROUPS) ? OUR_PARENT : PARENT;
     }
 
     public static byte[] encode(Map<String, String> configs) {

@@ -20,13 +20,19 @@ import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.TopicAssignment;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.apache.curator.utils.PathUtils;
 import org.junit.jupiter.api.Test;
 
 /** The configuration in a store that no broker has prepared yet. */
@@ -79,6 +85,57 @@ class StoreConfigStoreTest {
         assertEquals(Map.of(), configs.readAll("users").join());
         assertTrue(exists("/config/users"));
         assertTrue(exists("/config/brokers/0"));
+    }
+
+    @Test
+    void shouldKeepTheSettingsOfGroupsWhereApacheDoesNotLook() {
+        // Given
+        Map<String, String> settings = Map.of("consumer.session.timeout.ms", "50000");
+        List<String> ids = List.of(".", "..", "%2E", "a/b", "/", "<default>", "\0 +*\uFFFF", "ü".repeat(16_000));
+
+        // When
+        ids.forEach(id -> alter(ConfigEntity.group(id), settings));
+
+        // Then
+        assertEquals(
+                Set.copyOf(ids),
+                configs.readAll("groups").join().keySet().stream()
+                        .map(group -> ConfigEntity.plainName(group.name()))
+                        .collect(Collectors.toSet()));
+        store.children("/barnabas/config/groups").join().forEach(name -> PathUtils.validatePath("/" + name));
+        assertFalse(exists("/config"));
+
+        // When
+        ids.forEach(id -> alter(ConfigEntity.group(id), Map.of()));
+        alter(ConfigEntity.group("never"), Map.of());
+
+        // Then
+        assertEquals(List.of(), store.children("/barnabas/config/groups").join());
+    }
+
+    @Test
+    void shouldLimitTheGroupsWithSettingsAlsoIfBrokersAddThemAtOnce() {
+        // Given: room for 17 such ids, and a store that answers only when all changes have begun.
+        Queue<Runnable> answers = new ArrayDeque<>();
+        InMemoryMetadataServer slow = new InMemoryMetadataServer(answers::add, () -> 0);
+        List<StoreConfigStore> brokers = List.of(
+                new StoreConfigStore(slow.connect(), Time.SYSTEM), new StoreConfigStore(slow.connect(), Time.SYSTEM));
+        List<CompletableFuture<Errors>> outcomes = new ArrayList<>();
+
+        // When
+        for (int i = 0; i < 40; i++) {
+            outcomes.add(brokers.get(i % 2)
+                    .alter(ConfigEntity.group(i + "g".repeat(30_000)), present -> Map.of("k", "v"))
+                    .handle((written, thrown) -> thrown == null ? Errors.NONE : Errors.forException(thrown)));
+        }
+        while (!answers.isEmpty()) {
+            answers.remove().run();
+        }
+
+        // Then
+        List<Errors> errors = outcomes.stream().map(CompletableFuture::join).toList();
+        assertEquals(17, Collections.frequency(errors, Errors.NONE), errors::toString);
+        assertEquals(Errors.POLICY_VIOLATION, errors.get(39));
     }
 
     private void createTopic(Uuid id) {

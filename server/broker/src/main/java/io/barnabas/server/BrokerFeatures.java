@@ -4,6 +4,7 @@ import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
@@ -14,6 +15,7 @@ import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
+import io.barnabas.server.handler.config.ListConfigResourcesHandler;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.group.GroupHandlers;
 import io.barnabas.server.handler.security.DelegationTokenHandlers;
@@ -64,6 +66,7 @@ public final class BrokerFeatures {
     private final BrokerPorts ports;
     private final List<Feature> all;
     private ClusterFeatures clusterFeatures;
+    private StoredGroupConfigs groupConfigs;
     private GroupCoordinator groups;
     private TransactionCoordinator transactions;
     private DelegationTokens tokens;
@@ -87,6 +90,7 @@ public final class BrokerFeatures {
         this.ports = ports;
         this.all = List.of(
                 createClusterFeatures(),
+                createGroupConfigs(),
                 createGroups(),
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
@@ -101,6 +105,16 @@ public final class BrokerFeatures {
                 services -> List.of(new UpdateFeaturesHandler(services::isController, clusterFeatures)),
                 services -> clusterFeatures.start((feature, ids) -> groups.groupIds(feature.groupType(), ids)),
                 clusterFeatures.loaded(),
+                () -> {});
+    }
+
+    private Feature createGroupConfigs() {
+        groupConfigs = new StoredGroupConfigs(config, ports.coordination().configStore());
+        return new Feature(
+                "the settings of the groups",
+                services -> List.of(new ListConfigResourcesHandler(metadataCache, groupConfigs)),
+                services -> groupConfigs.start(),
+                groupConfigs.loaded(),
                 () -> {});
     }
 

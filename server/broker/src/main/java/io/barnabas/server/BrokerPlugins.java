@@ -40,7 +40,7 @@ public record BrokerPlugins(
         if (host == null) {
             return null;
         }
-        return (isTopic, name, requested, overrides) -> {
+        return (resourceType, name, requested, overrides) -> {
             BrokerConfigs before = current.get();
             BrokerConfigs after =
                     name.isEmpty() ? before.withDefaultOverrides(overrides) : before.withBrokerOverrides(overrides);
@@ -51,7 +51,7 @@ public record BrokerPlugins(
                     })
                     .thenCompose(valid -> configPolicy == null
                             ? CompletableFuture.completedFuture(null)
-                            : configPolicy.check(isTopic, name, requested, overrides));
+                            : configPolicy.check(resourceType, name, requested, overrides));
         };
     }
 

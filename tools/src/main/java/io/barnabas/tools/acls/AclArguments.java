@@ -26,7 +26,7 @@ final class AclArguments {
             ResourceType.TOPIC,
             "Read, All, AlterConfigs, DescribeConfigs, Delete, Write, Alter, Create, Describe",
             ResourceType.GROUP,
-            "Read, Describe, Delete, All",
+            "Read, Describe, Delete, DescribeConfigs, AlterConfigs, All",
             ResourceType.CLUSTER,
             "All, AlterConfigs, DescribeConfigs, IdempotentWrite, Alter, ClusterAction, Create, Describe",
             ResourceType.TRANSACTIONAL_ID,

@@ -122,6 +122,10 @@ public record ConfigKey<T>(
         return new ConfigKey<>(name, type, defaultValue, importance, doc, validator, mode, internal, required);
     }
 
+    public ConfigKey<T> named(String otherName) {
+        return new ConfigKey<>(otherName, type, defaultValue, importance, doc, validator, dynamicMode, internal, required);
+    }
+
     public ConfigKey<T> hidden() {
         return new ConfigKey<>(name, type, defaultValue, importance, doc, validator, dynamicMode, true, required);
     }

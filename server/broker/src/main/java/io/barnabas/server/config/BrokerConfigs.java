@@ -212,6 +212,37 @@ public final class BrokerConfigs {
                 key.doc());
     }
 
+    /**
+     * All settings of a group in alphabetical order. A value is the one that this broker uses. Its first synonym is the stored
+     * one, which may be outside this broker's limits.
+     *
+     * @param overrides what the group itself sets
+     */
+    public List<DescribedConfig> describeGroup(Map<String, String> overrides) {
+        GroupConfig group = GroupConfig.of(effective, overrides, reason -> {});
+        return GroupConfigKey.ALL.stream()
+                .map(key -> describeGroupKey(key, overrides.get(key.name()), group))
+                .toList();
+    }
+
+    private DescribedConfig describeGroupKey(GroupConfigKey<?> key, String override, GroupConfig group) {
+        List<Synonym> synonyms = new ArrayList<>();
+        if (override != null) {
+            synonyms.add(new Synonym(key.name(), override, ConfigSource.DYNAMIC_GROUP_CONFIG));
+        }
+        synonyms.addAll(synonyms(key.brokerKey().name()));
+        ConfigKey<?> definition = key.definition();
+        return new DescribedConfig(
+                key.name(),
+                definition.type().format(group.get(key)),
+                DescribedConfig.sourceOf(synonyms),
+                false,
+                false,
+                synonyms,
+                Optional.of(definition.type()),
+                definition.doc());
+    }
+
     private String effectiveText(String name) {
         Optional<ConfigKey<?>> key = BrokerConfigDef.DEF.key(name);
         return key.isPresent()

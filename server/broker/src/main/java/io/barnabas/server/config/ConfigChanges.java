@@ -101,6 +101,49 @@ public final class ConfigChanges {
         return Map.copyOf(replacement);
     }
 
+    /**
+     * IncrementalAlterConfigs of a group.
+     *
+     * @param current the overrides the group has. Those that stay may be outside this broker's limits
+     */
+    public static Map<String, String> alterGroup(KafkaConfig config, Map<String, String> current, List<ConfigOp> ops) {
+        throwIfMalformed(ops);
+        Map<String, String> changed = new HashMap<>(current);
+        for (ConfigOp op : ops) {
+            switch (op.type()) {
+                case SET -> changed.put(op.name(), groupValue(config, op.name(), op.value()));
+                case DELETE -> changed.remove(op.name());
+                default ->
+                    throw new ApiException(
+                            Errors.INVALID_CONFIG, op.type() + " needs a list, and no setting of a group is one.");
+            }
+        }
+        List<String> reasons = new ArrayList<>();
+        GroupConfig.of(config, changed, reasons::add);
+        if (!reasons.isEmpty()) {
+            throw new ApiException(Errors.INVALID_CONFIG, reasons.get(0));
+        }
+        return changed;
+    }
+
+    /** AlterConfigs of a group: what is not named goes back to the broker's value. */
+    public static Map<String, String> replaceGroup(KafkaConfig config, Map<String, String> replacement) {
+        List<ConfigOp> ops = new ArrayList<>();
+        replacement.forEach((name, value) -> ops.add(new ConfigOp(name, ConfigOp.Type.SET, value)));
+        return alterGroup(config, Map.of(), ops);
+    }
+
+    /** Returns the text to store. It has no spaces or leading zeros, with which a client could fill ZooKeeper. */
+    private static String groupValue(KafkaConfig config, String name, String text) {
+        GroupConfigKey<?> key = GroupConfigKey.named(name)
+                .orElseThrow(() -> new ApiException(Errors.INVALID_CONFIG, "Unknown group config name: " + name));
+        try {
+            return key.definition().type().format(key.parse(config, text));
+        } catch (ConfigException e) {
+            throw new ApiException(Errors.INVALID_CONFIG, e.getMessage());
+        }
+    }
+
     /** Apply set, delete, append and subtract in the requested order. */
     private static Map<String, String> apply(ConfigDef def, Map<String, String> current, List<ConfigOp> ops) {
         Map<String, String> changed = new HashMap<>(current);

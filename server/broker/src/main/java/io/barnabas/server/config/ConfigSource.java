@@ -13,7 +13,9 @@ public enum ConfigSource {
     /** Built in. */
     DEFAULT_CONFIG(5),
     /** Level of a logger (KIP-412). */
-    DYNAMIC_BROKER_LOGGER_CONFIG(6);
+    DYNAMIC_BROKER_LOGGER_CONFIG(6),
+    /** Override of one group (KIP-848). */
+    DYNAMIC_GROUP_CONFIG(8);
 
     private final byte id;
 

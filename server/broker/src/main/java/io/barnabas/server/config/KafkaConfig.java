@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A broker's settings. They are read, validated individually and together, and immutable. Each of the 329 keys and of
+ * A broker's settings. They are read, validated individually and together, and immutable. Each of Kafka's keys and of
  * our own can be read. Parts of the broker use records with just the settings they need.
  */
 public final class KafkaConfig {

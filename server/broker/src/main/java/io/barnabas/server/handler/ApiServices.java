@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * @param transactionVerifier asks coordinators about transactions
  * @param conversions does what may take long: it rewrites records for old consumers, looks up host names and encrypts
  *     secrets
- * @param topicConfigPolicy may veto changes of the settings of topics; null if there is none
+ * @param topicConfigPolicy may veto changes of the settings of topics and groups; null if there is none
  * @param brokerConfigPolicy the same for brokers
  */
 public record ApiServices(

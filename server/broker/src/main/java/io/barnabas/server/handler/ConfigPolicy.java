@@ -3,16 +3,17 @@ package io.barnabas.server.handler;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** May veto changes of the settings of topics and brokers ({@code alter.config.policy.class.name}, KIP-133). */
+/** May veto changes of the settings of topics, brokers and groups ({@code alter.config.policy.class.name}, KIP-133). */
 @FunctionalInterface
 public interface ConfigPolicy {
     /**
      * Does not block. A veto fails the future with an {@code ApiException}.
      *
-     * @param isTopic otherwise the name is a broker's id, or empty for all brokers
+     * @param resourceType the number in the protocol
+     * @param name of a topic or group, a broker's id, or empty for all brokers
      * @param requested the keys and values in the request. A deletion may have the value null
      * @param overrides all overrides of the resource after the change
      */
     CompletableFuture<Void> check(
-            boolean isTopic, String name, Map<String, String> requested, Map<String, String> overrides);
+            byte resourceType, String name, Map<String, String> requested, Map<String, String> overrides);
 }

@@ -36,7 +36,7 @@ class ErrorResponsesTest {
     private static final Map<ApiKeys, Integer> FIRST_WITH_ERROR = Map.of(ApiKeys.DESCRIBE_LOG_DIRS, 3);
 
     private static final Map<Class<?>, Object> SIMPLE_ELEMENTS =
-            Map.of(String.class, "t", Integer.class, 1, Long.class, 1L, Uuid.class, new Uuid(1, 2));
+            Map.of(String.class, "t", Byte.class, (byte) 2, Integer.class, 1, Long.class, 1L, Uuid.class, new Uuid(1, 2));
 
     @Test
     void shouldTellApachesClientOfTheErrorInEveryVersion() throws IOException {

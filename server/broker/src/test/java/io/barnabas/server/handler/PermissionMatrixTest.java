@@ -42,6 +42,9 @@ class PermissionMatrixTest {
     /** Served, and not recorded: it is a part of the login, before a client has permissions. */
     private static final Set<ApiKeys> NOT_RECORDED = EnumSet.of(ApiKeys.SASL_AUTHENTICATE);
 
+    /** Kafka 4's APIs, which the recording of 3.9 cannot have. The tests of their handlers check the permissions. */
+    private static final Set<ApiKeys> KAFKA_4 = EnumSet.of(ApiKeys.LIST_CONFIG_RESOURCES);
+
     private static TestBroker broker;
     private static PermissionMatrix matrix;
 
@@ -131,6 +134,7 @@ class PermissionMatrixTest {
         Set<ApiKeys> served = EnumSet.noneOf(ApiKeys.class);
         broker.handlers.all().forEach(handler -> served.add(handler.apiKey()));
         served.removeAll(NOT_RECORDED);
+        served.removeAll(KAFKA_4);
 
         // Then
         assertEquals(compared, served);

@@ -39,17 +39,17 @@ final class PolicyAdapters {
 
     static ConfigPolicy forConfigs(PluginHost host, LoadedPlugin<AlterConfigPolicy> plugin) {
         boolean getsResults = (Boolean) host.config().value("alter.config.policy.kraft.compatibility.enable");
-        return (isTopic, name, requested, overrides) -> {
+        return (resourceType, name, requested, overrides) -> {
             Map<String, String> values = new HashMap<>(requested);
             if (getsResults) {
                 values.replaceAll((key, operand) -> overrides.get(key));
             }
-            ConfigResource resource =
-                    new ConfigResource(isTopic ? ConfigResource.Type.TOPIC : ConfigResource.Type.BROKER, name);
+            // Kafka 3.9 has no type for groups, so they get UNKNOWN. The policy must still be able to refuse the change.
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.forId(resourceType), name);
             return check(
                     host,
                     plugin,
-                    "a change of " + resource.type() + " " + name,
+                    "a change of " + resource.type() + " " + LogText.escape(name),
                     policy -> policy.validate(new AlterConfigPolicy.RequestMetadata(resource, values)));
         };
     }

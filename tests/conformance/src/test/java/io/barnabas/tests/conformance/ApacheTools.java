@@ -34,6 +34,9 @@ final class ApacheTools {
 
     private static final String VERSIONS = "kafka-broker-api-versions";
 
+    /** The lines of Kafka 4's APIs, by their keys. Apache's broker does not serve them. */
+    private static final Pattern KAFKA_4_APIS = Pattern.compile("\t\\w+\\((74)\\): .*");
+
     private ApacheTools() {}
 
     private static Map<Pattern, String> changing() {
@@ -83,6 +86,7 @@ final class ApacheTools {
      */
     private static List<String> served(List<String> versions, List<String> ours) {
         return versions.stream()
+                .filter(line -> !KAFKA_4_APIS.matcher(line).matches())
                 .filter(line -> ours.stream()
                         .filter(our -> !our.contains("UNSUPPORTED"))
                         .anyMatch(our -> api(our).equals(api(line))))

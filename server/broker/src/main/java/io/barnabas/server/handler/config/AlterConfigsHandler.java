@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** AlterConfigs 0 to 2: replaces the overrides of topics and brokers. */
+/** AlterConfigs 0 to 2: replaces the overrides of topics, brokers and groups. */
 public final class AlterConfigsHandler implements RequestHandler<AlterConfigsRequestData> {
     private final ConfigAlteration alteration;
     private final Supplier<BrokerConfigs> brokerConfigs;
@@ -78,6 +78,7 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
         return switch (ConfigResourceType.forId(resourceType)) {
             case BROKER -> ConfigChanges.replaceBroker(configs, alteration.brokerId(), name, replacement);
             case TOPIC -> ConfigChanges.replaceTopic(configs.effective(), name, replacement);
+            case GROUP -> ConfigChanges.replaceGroup(configs.effective(), replacement);
             default -> throw ConfigAlteration.notServed(resourceType);
         };
     }

@@ -35,7 +35,7 @@ public final class ConfigAlteration {
     /**
      * @param secrets encrypts secrets before they are stored
      * @param slowTasks encrypts, and reads key stores
-     * @param topicPolicy may veto changes of topics; null if there is none
+     * @param topicPolicy may veto changes of topics and groups; null if there is none
      * @param brokerPolicy the same for brokers
      */
     public ConfigAlteration(
@@ -98,8 +98,8 @@ public final class ConfigAlteration {
             CompletableFuture<?> done;
             if (entity == null) {
                 done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
-            } else if (entity.type().equals(ConfigEntity.TOPICS) && topicPolicy == null) {
-                done = alterTopic(entity, wanted.change(), validateOnly);
+            } else if (!isBroker(wanted) && topicPolicy == null) {
+                done = alterDirectly(entity, wanted.change(), validateOnly);
             } else {
                 done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
             }
@@ -123,11 +123,27 @@ public final class ConfigAlteration {
                     ? ConfigEntity.defaultBroker()
                     : isThisBroker(name) ? ConfigEntity.broker(brokerId) : null;
         }
+        if (type == ConfigResourceType.GROUP) {
+            return group(name);
+        }
         if (type != ConfigResourceType.TOPIC) {
             return null;
         }
         throwIfUnknownTopic(name);
         return name.isEmpty() ? null : ConfigEntity.topic(name);
+    }
+
+    /** @throws ApiException INVALID_REQUEST for an empty id */
+    static ConfigEntity group(String groupId) {
+        if (groupId.isEmpty()) {
+            throw new ApiException(
+                    Errors.INVALID_REQUEST, "The group id is empty. The brokers' settings are the default of all groups.");
+        }
+        return ConfigEntity.group(groupId);
+    }
+
+    private static boolean isBroker(Wanted wanted) {
+        return wanted.resourceType() == ConfigResourceType.BROKER.id();
     }
 
     private boolean isThisBroker(String name) {
@@ -143,7 +159,7 @@ public final class ConfigAlteration {
         return brokerId;
     }
 
-    private CompletableFuture<?> alterTopic(
+    private CompletableFuture<?> alterDirectly(
             ConfigEntity entity, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
         return validateOnly ? configStore.read(entity).thenApply(change) : configStore.alter(entity, change);
     }
@@ -151,21 +167,21 @@ public final class ConfigAlteration {
     /** Decides before it writes, because the store's thread must not wait for files, ciphers and plugins. */
     private CompletableFuture<Void> decideAndWrite(
             ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
-        boolean isTopic = entity.type().equals(ConfigEntity.TOPICS);
-        ConfigPolicy policy = isTopic ? topicPolicy : brokerPolicy;
+        boolean isBroker = isBroker(wanted);
+        ConfigPolicy policy = isBroker ? brokerPolicy : topicPolicy;
         return configStore
                 .read(entity)
                 .thenComposeAsync(
                         stored -> {
                             Map<String, String> clear =
-                                    isTopic ? stored : secrets.decrypt(stored, ignored -> LOG.error("{}", ignored));
+                                    isBroker ? secrets.decrypt(stored, ignored -> LOG.error("{}", ignored)) : stored;
                             Map<String, String> changed = wanted.change().apply(clear);
-                            Map<String, String> encrypted = isTopic || validateOnly
+                            Map<String, String> encrypted = !isBroker || validateOnly
                                     ? changed
                                     : secrets.encrypt(wanted.name(), changed, stored, clear);
                             CompletableFuture<Void> accepted = policy == null
                                     ? CompletableFuture.completedFuture(null)
-                                    : policy.check(isTopic, wanted.name(), wanted.requested(), changed);
+                                    : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed);
                             return validateOnly
                                     ? accepted
                                     : accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));

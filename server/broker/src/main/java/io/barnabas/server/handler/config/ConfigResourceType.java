@@ -21,6 +21,10 @@ enum ConfigResourceType {
         this.id = (byte) id;
     }
 
+    byte id() {
+        return id;
+    }
+
     /** The type of that number; {@link #UNKNOWN} when there is none. */
     static ConfigResourceType forId(byte id) {
         for (ConfigResourceType type : values()) {

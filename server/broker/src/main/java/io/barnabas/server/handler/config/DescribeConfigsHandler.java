@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** DescribeConfigs 0 to 4: settings of topics and of this broker, with the source of each value, and log levels. */
+/** DescribeConfigs 0 to 4: settings of topics, groups and this broker, with the source of each value, and log levels. */
 public final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequestData> {
     private final ConfigStore configStore;
     private final MetadataCache metadataCache;
@@ -116,6 +116,10 @@ public final class DescribeConfigsHandler implements RequestHandler<DescribeConf
             }
             return switch (type) {
                 case TOPIC -> describeTopic(resource.resourceName());
+                case GROUP ->
+                    configStore
+                            .read(ConfigAlteration.group(resource.resourceName()))
+                            .thenApply(overrides -> brokerConfigs.get().describeGroup(overrides));
                 case BROKER -> CompletableFuture.completedFuture(describeBroker(resource.resourceName()));
                 case BROKER_LOGGER ->
                     CompletableFuture.completedFuture(BrokerLoggers.describe(brokerId, resource.resourceName()));

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * IncrementalAlterConfigs 0 to 1 (KIP-339): sets, deletes, appends to and subtracts from overrides of topics and brokers. It
- * also changes log levels (KIP-412).
+ * IncrementalAlterConfigs 0 to 1 (KIP-339): sets, deletes, appends to and subtracts from overrides of topics, brokers and
+ * groups. It also changes log levels (KIP-412).
  */
 public final class IncrementalAlterConfigsHandler implements RequestHandler<IncrementalAlterConfigsRequestData> {
     private final ConfigAlteration alteration;
@@ -121,6 +121,7 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler<Incr
         return switch (ConfigResourceType.forId(resource.resourceType())) {
             case BROKER -> ConfigChanges.alterBroker(configs, alteration.brokerId(), name, present, ops);
             case TOPIC -> ConfigChanges.alterTopic(configs.effective(), name, present, ops);
+            case GROUP -> ConfigChanges.alterGroup(configs.effective(), present, ops);
             case BROKER_LOGGER -> {
                 BrokerLoggers.alter(alteration.brokerId(), name, ops, validateOnly);
                 yield present;

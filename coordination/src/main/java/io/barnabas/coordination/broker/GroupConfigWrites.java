@@ -1,0 +1,81 @@
+package io.barnabas.coordination.broker;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.ConfigChangeZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.metadata.ConfigEntity;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the znodes with the settings of groups, and limits their number. A client can give settings to groups that do not
+ * exist. Every broker keeps all of them in memory, and must be able to list them in one response of ZooKeeper.
+ */
+final class GroupConfigWrites {
+    /** Half of ZooKeeper's default limit for a response. */
+    private static final int MAX_BYTES = 512 * 1024;
+
+    /** Counted in addition to the name, so that short names cannot cause many entries. */
+    private static final int BYTES_PER_GROUP = 32;
+
+    private static final String FOLDER = ConfigZNode.typePath(ConfigEntity.GROUPS);
+
+    private final MetadataStore store;
+    private final AtomicReference<CompletableFuture<?>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    GroupConfigWrites(MetadataStore store) {
+        this.store = store;
+    }
+
+    /** Runs one change at a time. Otherwise the new groups of one request would conflict on the version of the folder. */
+    <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> change) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        CompletableFuture<T> result = last.getAndSet(ended).thenCompose(nothing -> change.get());
+        result.whenComplete((value, thrown) -> ended.complete(null));
+        return result;
+    }
+
+    /**
+     * Returns the transaction of a change. A group without settings has no znode.
+     *
+     * @param node null if the group has none yet
+     * @return fails with POLICY_VIOLATION if there is no room for another group
+     */
+    CompletableFuture<List<Write>> writes(ConfigEntity group, @Nullable Node node, Map<String, String> settings) {
+        String path = ConfigZNode.path(group);
+        byte[] data = ConfigZNode.encode(settings);
+        Write notice = Write.createSequential(ConfigChangeZNode.createPath(group), ConfigChangeZNode.encode(group));
+        if (node != null) {
+            int version = node.stat().version();
+            return CompletableFuture.completedFuture(List.of(
+                    settings.isEmpty() ? Write.delete(path, version) : Write.setData(path, data, version), notice));
+        }
+        if (settings.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of(notice));
+        }
+        return store.get(FOLDER).thenCompose(folder -> store.children(FOLDER).thenApply(names -> {
+            throwIfFull(names, group.name());
+            // The folder's version fails the transaction if another broker has added a group since the listing.
+            return List.of(Write.setData(FOLDER, null, folder.stat().version()), Write.create(path, data), notice);
+        }));
+    }
+
+    private static void throwIfFull(List<String> names, String added) {
+        long bytes = names.stream().mapToLong(String::length).sum() + added.length();
+        if (bytes + (names.size() + 1L) * BYTES_PER_GROUP > MAX_BYTES) {
+            throw new ApiException(
+                    Errors.POLICY_VIOLATION,
+                    "There is no room for the settings of another group: " + names.size()
+                            + " groups have some. Delete the settings of groups that are no longer used.");
+        }
+    }
+}
