@@ -65,6 +65,7 @@
     <jose4j.version>0.9.6</jose4j.version>
     <htmx.version>2.0.10</htmx.version>
     <jte.version>3.2.5</jte.version>
+    <re2j.version>1.8</re2j.version>
     <jline.version>3.30.6</jline.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
@@ -226,6 +227,12 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- Subscriptions of KIP-848 are in RE2's syntax, and a client must not make the broker backtrack. -->
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <!-- Checks the signed tokens of OAUTHBEARER. It is loaded only if a listener uses that mechanism. -->
       <dependency>

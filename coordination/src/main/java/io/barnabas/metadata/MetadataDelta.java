@@ -155,9 +155,11 @@ public final class MetadataDelta {
     public MetadataImage apply() {
         PersistentMap.Builder<String, TopicImage> topics = base.topics.toBuilder();
         PersistentMap.Builder<Uuid, String> names = base.namesById.toBuilder();
-        changedTopics.forEach((name, delta) -> {
+        long version = base.topicsVersion();
+        for (Map.Entry<String, TopicDelta> changed : changedTopics.entrySet()) {
+            String name = changed.getKey();
             TopicImage before = base.topic(name);
-            TopicImage after = delta.apply(name);
+            TopicImage after = changed.getValue().apply(name);
             Uuid oldId = before == null ? Uuid.ZERO_UUID : before.topicId();
             Uuid newId = after == null ? Uuid.ZERO_UUID : after.topicId();
             if (!oldId.equals(newId)) {
@@ -173,8 +175,11 @@ public final class MetadataDelta {
             } else {
                 topics.put(name, after);
             }
-        });
-        return new MetadataImage(controllerId, brokers, topics.build(), names.build());
+            if (before == null || after == null || !oldId.equals(newId) || before.indexLimit() != after.indexLimit()) {
+                version++;
+            }
+        }
+        return new MetadataImage(controllerId, brokers, topics.build(), names.build(), version);
     }
 
     /** Whether the controller has changed, a broker has come or gone, or one has other listeners. */

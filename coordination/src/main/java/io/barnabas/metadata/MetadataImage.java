@@ -17,18 +17,21 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataImage {
     /** A cluster of which nothing is known. */
     public static final MetadataImage EMPTY =
-            new MetadataImage(-1, Map.of(), PersistentMap.empty(), PersistentMap.empty());
+            new MetadataImage(-1, Map.of(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     final int controllerId;
     final Map<Integer, BrokerRegistration> brokers;
     final PersistentMap<String, TopicImage> topics;
     final PersistentMap<Uuid, String> namesById;
+    private final long topicsVersion;
 
     MetadataImage(
             int controllerId,
             Map<Integer, BrokerRegistration> brokers,
             PersistentMap<String, TopicImage> topics,
-            PersistentMap<Uuid, String> namesById) {
+            PersistentMap<Uuid, String> namesById,
+            long topicsVersion) {
+        this.topicsVersion = topicsVersion;
         this.controllerId = controllerId;
         this.brokers = brokers;
         this.topics = topics;
@@ -66,6 +69,11 @@ public final class MetadataImage {
     public Uuid topicId(String name) {
         TopicImage image = topics.get(name);
         return image == null ? Uuid.ZERO_UUID : image.topicId();
+    }
+
+    /** Rises when a topic is created or deleted, or gets another id or partition count. It means nothing to other brokers. */
+    public long topicsVersion() {
+        return topicsVersion;
     }
 
     public int topicCount() {

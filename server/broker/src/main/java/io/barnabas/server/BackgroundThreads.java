@@ -21,6 +21,8 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
     private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
+    /** Two, so that one large group or slow expression does not hold up all others. */
+    private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
 
     /** An executor for one cleaner thread. The caller must stop it. */
     static ScheduledExecutorService cleaner(int number) {
@@ -41,6 +43,7 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
+                assignors,
                 networkThreads);
     }
 
@@ -57,7 +60,14 @@ final class BackgroundThreads {
     /** Lets running tasks finish, drops the others. */
     void stop() {
         List<ScheduledThreadPoolExecutor> all = List.of(
-                scheduler, logScheduler, stateChanges, coordinatorTimers, groupLoader, transactionLoader, conversions);
+                scheduler,
+                logScheduler,
+                stateChanges,
+                coordinatorTimers,
+                groupLoader,
+                transactionLoader,
+                conversions,
+                assignors);
         all.forEach(ScheduledThreadPoolExecutor::shutdown);
         try {
             boolean done = true;

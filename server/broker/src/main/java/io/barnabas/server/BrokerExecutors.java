@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
  * @param conversions rewrites records for old consumers, and looks up host names: may take long
+ * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
  * @param networkThreads runs a task on the current network thread, after the connections that are ready; otherwise on
  *     any network thread
  */
@@ -24,4 +25,5 @@ public record BrokerExecutors(
         ScheduledExecutorService groupLoader,
         ScheduledExecutorService transactionLoader,
         Executor conversions,
+        Executor assignors,
         Executor networkThreads) {}

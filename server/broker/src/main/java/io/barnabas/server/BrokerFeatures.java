@@ -92,6 +92,7 @@ public final class BrokerFeatures {
                 createClusterFeatures(),
                 createGroupConfigs(),
                 createGroups(),
+                createConsumerGroups(),
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
                 createTokens());
@@ -123,7 +124,9 @@ public final class BrokerFeatures {
                 brokerId,
                 config,
                 metadataCache,
+                groupConfigs,
                 shardThreads(ports.executors().groupLoader()),
+                ports.executors().assignors(),
                 ports.uuids(),
                 ports.metrics());
         groups.start(replicaManager);
@@ -132,6 +135,14 @@ public final class BrokerFeatures {
                 services ->
                         GroupHandlers.of(services, groups, ports.coordination().consumerOffsets()),
                 groups::shutdown);
+    }
+
+    private Feature createConsumerGroups() {
+        return new Feature(
+                "the consumer groups",
+                services -> GroupHandlers.ofConsumerGroups(
+                        services, groups, clusterFeatures, ports.executors().assignors(), ports.time()),
+                () -> {});
     }
 
     private Feature createTransactions(IntFunction<EndPoint> endPoints) {

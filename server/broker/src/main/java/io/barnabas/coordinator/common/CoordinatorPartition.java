@@ -281,7 +281,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
             return;
         }
         try {
-            appendAll(shard, result.producer(), result.records());
+            appendAll(shard, result, result.records());
         } catch (ApiException e) {
             settle(result, e.error());
             return;
@@ -300,16 +300,16 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     }
 
     /** Tombstones need not be written atomically, so they are split into several batches if they are too large for one. */
-    private void appendAll(S shard, @Nullable TransactionalProducer producer, List<CoordinatorRecord> records) {
+    private void appendAll(S shard, CoordinatorResult result, List<CoordinatorRecord> records) {
         int size = records.size();
         try {
-            append(shard, producer, records);
+            append(shard, result.producer(), records);
         } catch (ApiException e) {
-            if (size == 1 || !isTooLarge(e.error()) || !areTombstones(records)) {
+            if (size == 1 || !isTooLarge(e.error()) || !(result.divisible() || areTombstones(records))) {
                 throw e;
             }
-            appendAll(shard, producer, records.subList(0, size / 2));
-            appendAll(shard, producer, records.subList(size / 2, size));
+            appendAll(shard, result, records.subList(0, size / 2));
+            appendAll(shard, result, records.subList(size / 2, size));
         }
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param records to be appended, in order; may be empty
  * @param producer in whose transaction; null for records that count as soon as they are appended
  * @param afterPending whether the answer waits for records appended by earlier events, though it has none of its own
+ * @param divisible whether the records may be split into several batches if they are too large for one
  * @param onCommitted what follows from success
  * @param onFailed called with the cause, never NONE: NOT_COORDINATOR or COORDINATOR_NOT_AVAILABLE for a problem of the
  *     partition (too few in-sync replicas, leadership lost, disk failed), REQUEST_TIMED_OUT if the records were
@@ -29,6 +30,7 @@ public record CoordinatorResult(
         List<CoordinatorRecord> records,
         @Nullable TransactionalProducer producer,
         boolean afterPending,
+        boolean divisible,
         Runnable onCommitted,
         Consumer<Errors> onFailed) {
     private static final Runnable NOTHING = () -> {};
@@ -42,23 +44,23 @@ public record CoordinatorResult(
 
     /** No records and no actions. */
     public static CoordinatorResult nothing() {
-        return new CoordinatorResult(List.of(), null, false, NOTHING, IGNORED);
+        return new CoordinatorResult(List.of(), null, false, false, NOTHING, IGNORED);
     }
 
     /** Nothing to write; the answer is given at once. */
     public static CoordinatorResult answer(Runnable answer) {
-        return new CoordinatorResult(List.of(), null, false, answer, IGNORED);
+        return new CoordinatorResult(List.of(), null, false, false, answer, IGNORED);
     }
 
     /** No records. The answer is based on written records, so it waits until those are committed. */
     public static CoordinatorResult read(Runnable answer, Consumer<Errors> onFailed) {
-        return new CoordinatorResult(List.of(), null, true, answer, onFailed);
+        return new CoordinatorResult(List.of(), null, true, false, answer, onFailed);
     }
 
     /** Records to append, with the callbacks for success and failure. */
     public static CoordinatorResult write(
             List<CoordinatorRecord> records, Runnable onCommitted, Consumer<Errors> onFailed) {
-        return new CoordinatorResult(records, null, false, onCommitted, onFailed);
+        return new CoordinatorResult(records, null, false, false, onCommitted, onFailed);
     }
 
     /**
@@ -69,6 +71,6 @@ public record CoordinatorResult(
             List<CoordinatorRecord> records,
             Runnable onCommitted,
             Consumer<Errors> onFailed) {
-        return new CoordinatorResult(records, Objects.requireNonNull(producer), false, onCommitted, onFailed);
+        return new CoordinatorResult(records, Objects.requireNonNull(producer), false, false, onCommitted, onFailed);
     }
 }

@@ -13,6 +13,7 @@ import io.barnabas.common.message.LeaveGroupRequestData;
 import io.barnabas.common.message.LeaveGroupResponseData;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
+import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.OffsetCommitResponseData;
 import io.barnabas.common.message.OffsetDeleteRequestData;
@@ -38,6 +39,11 @@ import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.common.GroupTimers;
 import io.barnabas.coordinator.group.common.StoredGroups;
+import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
+import io.barnabas.coordinator.group.consumer.MemberCommits;
+import io.barnabas.coordinator.group.modern.ModernGroup;
+import io.barnabas.coordinator.group.modern.ModernParts;
+import io.barnabas.coordinator.group.modern.ModernPorts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -50,14 +56,19 @@ import java.util.function.Supplier;
  */
 public final class GroupCoordinatorShard implements CoordinatorShard {
     private final StoredGroups stored = new StoredGroups();
-    private final ClassicGroups groups = new ClassicGroups(stored);
+    private final ClassicGroups classicGroups = new ClassicGroups(stored);
     private final GroupLogger log;
     private final GroupTimers timers;
     private final ClassicProtocol protocol;
+    private final ModernParts modern;
+    private final ConsumerProtocol consumers;
+    private final Groups groups;
     private final OffsetCommits offsetCommits;
     private final TransactionalOffsetCommits transactionalCommits;
     private final GroupDeletion deletion;
     private final OffsetCleanup cleanup;
+    /** Whether the shard takes events, and so may set timers. */
+    private boolean active;
 
     /**
      * A shard without groups; replay what was written, then {@link #onLoaded}.
@@ -72,32 +83,66 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             TopicPartition partition,
             CoordinatorTimer timer,
             Supplier<Uuid> memberIds,
-            Predicate<String> topicExists) {
+            Predicate<String> topicExists,
+            ModernPorts ports) {
         this.log = new GroupLogger(config.brokerId(), partition);
         this.timers = new GroupTimers(timer);
-        this.protocol = new ClassicProtocol(config, groups, timers, memberIds, log);
-        this.offsetCommits = new OffsetCommits(config, protocol, topicExists);
-        this.transactionalCommits = new TransactionalOffsetCommits(config, protocol, topicExists);
+        this.protocol = new ClassicProtocol(config, classicGroups, timers, memberIds, log);
+        this.modern = ModernParts.create(ports, timers, log);
+        this.consumers = new ConsumerProtocol(config, modern, classicGroups, memberIds);
+        this.groups = new Groups(classicGroups, protocol, modern);
+        this.offsetCommits = new OffsetCommits(config, groups, topicExists);
+        this.transactionalCommits = new TransactionalOffsetCommits(config, groups, topicExists);
         this.deletion = new GroupDeletion(stored, groups, protocol, topicExists);
         this.cleanup = new OffsetCleanup(config, stored, groups, timers, deletion, log);
     }
 
     @Override
     public void replay(long offset, long timestampMs, CoordinatorRecord record) {
-        stored.replay(offset, record);
-        removeDeletedGroup(record);
+        if (record.key() instanceof OffsetCommitKey) {
+            stored.replay(offset, record);
+        } else if (record.key() instanceof GroupMetadataKey key) {
+            stored.replay(offset, record);
+            onClassicRecord(key.group(), record.isTombstone(), timestampMs);
+        } else {
+            onModernRecord(record, timestampMs);
+        }
     }
 
+    /** Only offsets are transactional. The records of groups take effect at once. */
     @Override
     public void replayTransactional(long producerId, long offset, long timestampMs, CoordinatorRecord record) {
-        stored.replayTransactional(producerId, offset, record);
-        removeDeletedGroup(record);
+        if (record.key() instanceof OffsetCommitKey) {
+            stored.replayTransactional(producerId, offset, record);
+        } else {
+            replay(offset, timestampMs, record);
+        }
     }
 
-    private void removeDeletedGroup(CoordinatorRecord record) {
-        if (record.isTombstone() && record.key() instanceof GroupMetadataKey key) {
-            groups.onDeleted(key.group());
+    private void onClassicRecord(String groupId, boolean isTombstone, long nowMs) {
+        ModernGroup ended = modern.groups().end(groupId);
+        if (isTombstone) {
+            protocol.onDeleted(groupId);
         }
+        if (ended != null && active) {
+            modern.groups().deleteLeftovers();
+            if (!isTombstone && !ended.isEmpty()) {
+                protocol.onDowngraded(groupId, nowMs);
+            }
+        }
+    }
+
+    private void onModernRecord(CoordinatorRecord record, long nowMs) {
+        ModernGroup group = modern.groups().replay(record);
+        if (group != null && active) {
+            modern.members().onReplayed(group, record);
+            onChanged(group, nowMs);
+        }
+    }
+
+    private void onChanged(ModernGroup group, long nowMs) {
+        modern.targets().update(group, nowMs);
+        consumers.onChanged(group);
     }
 
     @Override
@@ -112,12 +157,25 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     @Override
     public void onReplayed() {
-        groups.load();
+        classicGroups.load();
     }
 
     @Override
     public void onLoaded(long nowMs) {
+        active = true;
         protocol.onLoaded(nowMs);
+        modern.groups().deleteLeftovers();
+        for (ModernGroup group : modern.groups().all()) {
+            log.info(
+                    "Loaded {} group {} with {} members",
+                    group.type(),
+                    group.id(),
+                    group.members().size());
+            group.members()
+                    .forEach(member -> modern.members().restartSession(group, member.id(), member.subscription()));
+            consumers.onLoaded(group);
+            onChanged(group, nowMs);
+        }
     }
 
     @Override
@@ -130,7 +188,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     public CoordinatorResult joinGroup(
             GroupRequest from, JoinGroupRequestData request, Consumer<JoinGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        protocol.join(decision, from, request, reply);
+        ModernGroup group = groups.modern(request.groupId());
+        if (group == null || (group.isConsumerGroup() && group.isEmpty())) {
+            protocol.join(decision, from, request, reply);
+        } else {
+            consumers.classicMembers().join(decision, group, from, request, reply);
+        }
         return decision.result();
     }
 
@@ -138,23 +201,44 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     public CoordinatorResult syncGroup(
             GroupRequest from, SyncGroupRequestData request, Consumer<SyncGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        protocol.sync(decision, from, request, reply);
+        ModernGroup group = groups.modern(request.groupId());
+        if (group == null) {
+            protocol.sync(decision, from, request, reply);
+        } else {
+            consumers.classicMembers().sync(decision, group, request, reply);
+        }
         return decision.result();
     }
 
     /** Heartbeat, versions 0 to 4. */
     public CoordinatorResult heartbeat(
             GroupRequest from, HeartbeatRequestData request, Consumer<HeartbeatResponseData> reply) {
-        reply.accept(protocol.heartbeat(request));
-        return CoordinatorResult.nothing();
+        ModernGroup group = groups.modern(request.groupId());
+        if (group == null) {
+            reply.accept(protocol.heartbeat(request));
+            return CoordinatorResult.nothing();
+        }
+        GroupDecision decision = new GroupDecision(from.nowMs());
+        consumers.classicMembers().heartbeat(decision, group, request, reply);
+        return decision.result();
     }
 
     /** LeaveGroup, versions 0 to 5. */
     public CoordinatorResult leaveGroup(
             GroupRequest from, LeaveGroupRequestData request, Consumer<LeaveGroupResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        reply.accept(protocol.leave(decision, from.apiVersion(), request));
+        ModernGroup group = groups.modern(request.groupId());
+        if (group == null) {
+            reply.accept(protocol.leave(decision, from.apiVersion(), request));
+        } else {
+            consumers.classicMembers().leave(decision, group, from.apiVersion(), request, reply);
+        }
         return decision.result();
+    }
+
+    /** The consumer groups of KIP-848. Use it only within an event. */
+    public ConsumerProtocol consumers() {
+        return consumers;
     }
 
     /**
@@ -165,7 +249,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      * @return false if the commit must be dropped
      */
     public boolean admitCommit(OffsetCommitRequestData request, long connection) {
-        return protocol.admitCommit(
+        return groups.admitCommit(
                 request,
                 connection,
                 () -> OffsetCommits.rewinds(request, stored.offsets().of(request.groupId())));
@@ -175,7 +259,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     public CoordinatorResult commitOffsets(
             GroupRequest from, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        offsetCommits.commit(decision, request, reply);
+        offsetCommits.commit(decision, from.apiVersion(), request, reply);
         return decision.result();
     }
 
@@ -206,6 +290,12 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             OffsetFetchRequestGroup group,
             boolean requireStable,
             Consumer<OffsetFetchResponseGroup> reply) {
+        ModernGroup known = groups.modern(group.groupId());
+        Errors refusal = known == null ? Errors.NONE : MemberCommits.check(known, group);
+        if (refusal != Errors.NONE) {
+            return CoordinatorResult.answer(() -> reply.accept(
+                    new OffsetFetchResponseGroup().setGroupId(group.groupId()).setErrorCode(refusal.code())));
+        }
         Runnable answer = () -> reply.accept(OffsetFetches.fetch(stored.offsets(), group, requireStable));
         if (stored.offsets().areCommittedKnown()) {
             return CoordinatorResult.answer(answer);
@@ -226,13 +316,16 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     /** Counts the groups and offsets of this partition. */
     public CoordinatorResult count(Consumer<GroupCounts> reply) {
-        reply.accept(new GroupCounts(groups.countByState(), stored.offsets().size()));
+        reply.accept(GroupCounts.of(groups.all(), stored.offsets().size()));
         return CoordinatorResult.nothing();
     }
 
-    /** Describes one group for DescribeGroups. An unknown group is Dead. Authorized operations are not set. */
+    /** Describes one group for DescribeGroups. An unknown group, or one of Kafka 4, is Dead. Authorized operations are not set. */
     public CoordinatorResult describeGroup(GroupRequest from, String groupId, Consumer<DescribedGroup> reply) {
-        reply.accept(protocol.describe(groupId));
+        reply.accept(
+                groups.modern(groupId) == null
+                        ? protocol.describe(groupId)
+                        : new DescribedGroup().setGroupId(groupId).setGroupState("Dead"));
         return CoordinatorResult.nothing();
     }
 

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group;
 
+import io.barnabas.coordinator.group.common.Group;
+import io.barnabas.coordinator.group.modern.ModernGroup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +10,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Numbers of groups and offsets.
  *
- * @param groupsByState by the name of the state, without states that no group has
+ * @param groupsByState by the name of the state, without states that no group has. For the groups of Kafka 4, their type
+ *     and a space come first
  * @param offsets committed offsets of all groups
  */
 public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
     /** Of a coordinator without groups. */
     public static final GroupCounts NONE = new GroupCounts(Map.of(), 0);
+
+    static GroupCounts of(List<Group> groups, int offsets) {
+        Map<String, Integer> byState = new HashMap<>();
+        for (Group group : groups) {
+            String prefix = group instanceof ModernGroup ? group.type() + " " : "";
+            byState.merge(prefix + group.stateName(), 1, Integer::sum);
+        }
+        return new GroupCounts(byState, offsets);
+    }
 
     /** The sum of all counts. */
     public static GroupCounts sum(List<@Nullable GroupCounts> parts) {

@@ -11,7 +11,6 @@ import io.barnabas.common.message.OffsetDeleteResponseData.OffsetDeleteResponseT
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.classic.ClassicGroup;
-import io.barnabas.coordinator.group.classic.ClassicGroups;
 import io.barnabas.coordinator.group.classic.ClassicProtocol;
 import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.Group;
@@ -31,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** DeleteGroups and OffsetDelete. */
 final class GroupDeletion {
     private final StoredGroups stored;
-    private final ClassicGroups groups;
+    private final Groups groups;
     private final ClassicProtocol protocol;
     private final Predicate<String> topicExists;
 
-    GroupDeletion(StoredGroups stored, ClassicGroups groups, ClassicProtocol protocol, Predicate<String> topicExists) {
+    GroupDeletion(StoredGroups stored, Groups groups, ClassicProtocol protocol, Predicate<String> topicExists) {
         this.stored = stored;
         this.groups = groups;
         this.protocol = protocol;
@@ -44,7 +43,7 @@ final class GroupDeletion {
 
     void delete(GroupDecision decision, String groupId, Consumer<DeletableGroupResult> reply) {
         DeletableGroupResult result = new DeletableGroupResult().setGroupId(groupId);
-        ClassicGroup group = groups.find(groupId);
+        Group group = groups.find(groupId);
         if (group == null || group.isDead()) {
             reply.accept(result.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()));
             return;
@@ -54,7 +53,9 @@ final class GroupDeletion {
             return;
         }
         // Clients that have been given an id cannot join with it any more.
-        protocol.removePendingMembers(group);
+        if (group instanceof ClassicGroup classic) {
+            protocol.removePendingMembers(classic);
+        }
         Set<TopicPartition> all =
                 new LinkedHashSet<>(stored.offsets().of(groupId).keySet());
         all.addAll(stored.offsets().pendingOf(groupId));
@@ -95,11 +96,7 @@ final class GroupDeletion {
         }
         boolean nothingLeft = !group.isInUse() && committedGone == offsets.size() && pendingGone == pending.size();
         if (nothingLeft) {
-            if (stored.groups().containsKey(group.id())) {
-                tombstones.add(GroupRecords.groupTombstone(group.id()));
-            } else {
-                groups.forget(group);
-            }
+            tombstones.addAll(groups.deletion(group, stored.groups().containsKey(group.id())));
         }
         return tombstones;
     }

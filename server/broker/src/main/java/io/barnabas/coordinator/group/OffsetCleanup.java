@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
-import io.barnabas.coordinator.group.classic.ClassicGroups;
 import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
@@ -22,7 +21,7 @@ final class OffsetCleanup {
     static final int MAX_TOMBSTONES_PER_TURN = 1_000;
 
     private final StoredGroups stored;
-    private final ClassicGroups groups;
+    private final Groups groups;
     private final GroupTimers timers;
     private final GroupDeletion deletion;
     private final OffsetRetention retention;
@@ -32,7 +31,7 @@ final class OffsetCleanup {
     OffsetCleanup(
             GroupConfig config,
             StoredGroups stored,
-            ClassicGroups groups,
+            Groups groups,
             GroupTimers timers,
             GroupDeletion deletion,
             GroupLogger log) {

@@ -10,7 +10,6 @@ import io.barnabas.common.message.OffsetCommitResponseData.OffsetCommitResponseT
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
-import io.barnabas.coordinator.group.classic.ClassicProtocol;
 import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
@@ -28,18 +27,22 @@ final class OffsetCommits {
     private static final long DEFAULT = -1L;
 
     private final GroupConfig config;
-    private final ClassicProtocol protocol;
+    private final Groups groups;
     private final Predicate<String> topicExists;
 
-    OffsetCommits(GroupConfig config, ClassicProtocol protocol, Predicate<String> topicExists) {
+    OffsetCommits(GroupConfig config, Groups groups, Predicate<String> topicExists) {
         this.config = config;
-        this.protocol = protocol;
+        this.groups = groups;
         this.topicExists = topicExists;
     }
 
-    void commit(GroupDecision decision, OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> reply) {
+    void commit(
+            GroupDecision decision,
+            short version,
+            OffsetCommitRequestData request,
+            Consumer<OffsetCommitResponseData> reply) {
         boolean anyTopic = request.topics().stream().anyMatch(topic -> topicExists.test(topic.name()));
-        Errors groupError = anyTopic ? protocol.checkCommit(request) : Errors.NONE;
+        Errors groupError = anyTopic ? groups.checkCommit(request, version) : Errors.NONE;
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         List<CoordinatorRecord> records = new ArrayList<>();
         List<OffsetCommitResponsePartition> written = new ArrayList<>();

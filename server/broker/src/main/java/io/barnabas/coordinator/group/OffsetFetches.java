@@ -13,10 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * OffsetFetch: any client may read any group's offsets. The member ids and epochs of version 9 belong to another group protocol
- * and are ignored.
- */
+/** OffsetFetch. */
 final class OffsetFetches {
     private static final long NO_OFFSET = -1L;
     private static final OffsetAndMetadata NOTHING = new OffsetAndMetadata(

@@ -12,7 +12,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.TransactionalProducer;
-import io.barnabas.coordinator.group.classic.ClassicProtocol;
 import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
@@ -28,12 +27,12 @@ import java.util.function.Predicate;
  */
 final class TransactionalOffsetCommits {
     private final GroupConfig config;
-    private final ClassicProtocol protocol;
+    private final Groups groups;
     private final Predicate<String> topicExists;
 
-    TransactionalOffsetCommits(GroupConfig config, ClassicProtocol protocol, Predicate<String> topicExists) {
+    TransactionalOffsetCommits(GroupConfig config, Groups groups, Predicate<String> topicExists) {
         this.config = config;
-        this.protocol = protocol;
+        this.groups = groups;
         this.topicExists = topicExists;
     }
 
@@ -42,7 +41,7 @@ final class TransactionalOffsetCommits {
             TransactionalProducer producer,
             TxnOffsetCommitRequestData request,
             Consumer<TxnOffsetCommitResponseData> reply) {
-        Errors groupError = protocol.checkCommit(request);
+        Errors groupError = groups.checkCommit(request);
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         List<CoordinatorRecord> records = new ArrayList<>();
         List<TxnOffsetCommitResponsePartition> written = new ArrayList<>();

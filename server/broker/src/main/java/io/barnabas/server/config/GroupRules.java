@@ -52,7 +52,9 @@ final class GroupRules {
         ConfigKey<Integer> session = GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS;
         if (config.get(heartbeat) >= config.get(session)) {
             throw ConfigException.invalidValue(
-                    heartbeat.name(), config.get(heartbeat), "it must be less than " + session + ", " + config.get(session));
+                    heartbeat.name(),
+                    config.get(heartbeat),
+                    "it must be less than " + session + ", " + config.get(session));
         }
         if (config.get(GroupConfigs.GROUP_CONSUMER_ASSIGNORS).isEmpty()) {
             throw ConfigException.invalidValue(

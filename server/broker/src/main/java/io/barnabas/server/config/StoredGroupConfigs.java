@@ -104,8 +104,15 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
         if (overrides.isEmpty()) {
             groups.remove(groupId);
         } else {
-            groups.put(groupId, GroupConfig.of(config, overrides, reason -> LOG.warn(
-                    "Using the broker's value instead of a setting of group {}: {}", LogText.escape(groupId), reason)));
+            groups.put(
+                    groupId,
+                    GroupConfig.of(
+                            config,
+                            overrides,
+                            reason -> LOG.warn(
+                                    "Using the broker's value instead of a setting of group {}: {}",
+                                    LogText.escape(groupId),
+                                    reason)));
         }
     }
 }

@@ -117,13 +117,24 @@ public final class ClusterFeatures implements ConfigChangeListener {
         if (isOn(feature)) {
             return;
         }
-        String message = "The feature " + feature.featureName() + " is off, because " + whyOff(feature) + ".";
+        ApiException refusal = refusal(feature);
         long last = refusalLoggedNs.get();
         long now = time.nanoseconds();
         if (now - last >= REFUSAL_LOG_INTERVAL_NS && refusalLoggedNs.compareAndSet(last, now)) {
-            LOG.warn("Refusing a request of client {} for a {} group. {}", clientId, feature.groupType(), message);
+            LOG.warn(
+                    "Refusing a request of client {} for a {} group. {}",
+                    clientId,
+                    feature.groupType(),
+                    refusal.getMessage());
         }
-        throw new ApiException(Errors.UNSUPPORTED_VERSION, message);
+        throw refusal;
+    }
+
+    /** The error of a request that needs a feature that is off. */
+    public ApiException refusal(ClusterFeature feature) {
+        return new ApiException(
+                Errors.UNSUPPORTED_VERSION,
+                "The feature " + feature.featureName() + " is off, because " + whyOff(feature) + ".");
     }
 
     private String whyOff(ClusterFeature feature) {

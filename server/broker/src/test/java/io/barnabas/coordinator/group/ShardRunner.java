@@ -2,31 +2,49 @@ package io.barnabas.coordinator.group;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.protocol.MessageReader;
-import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupConfig;
+import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupRecords;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.barnabas.coordinator.group.modern.ModernPorts;
+import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.server.coordinator.runtime.RecordSerde;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A runtime in memory: a log whose appends can fail and whose commits can be held, timers, and a clock. */
 public final class ShardRunner {
+    private static final RecordSerde SERDE = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
+
     public final List<CoordinatorRecord> log = new ArrayList<>();
     final Set<String> absentTopics = new HashSet<>();
     public ManualTimer timer = new ManualTimer();
-    GroupCoordinatorShard shard;
-    boolean holdCommits;
+    /** The topics that Kafka 4's groups see. */
+    public MetadataImage image = MetadataImage.EMPTY;
+
+    public ModernPorts.Limits limits =
+            new ModernPorts.Limits(5, List.of(Assignor.UNIFORM, Assignor.RANGE), true, true, 600_000);
+    /** Work that waits while {@link #holdBackground} is set. */
+    private final Deque<Supplier<Consumer<GroupDecision>>> background = new ArrayDeque<>();
+
+    public boolean holdBackground;
+    public GroupCoordinatorShard shard;
+    public boolean holdCommits;
     public Errors nextAppendError;
     GroupConfig config;
 
@@ -48,7 +66,13 @@ public final class ShardRunner {
                 new TopicPartition("__consumer_offsets", 0),
                 timer,
                 () -> new Uuid(0, nextMemberId++),
-                topic -> !absentTopics.contains(topic));
+                topic -> !absentTopics.contains(topic),
+                new ModernPorts(
+                        () -> image,
+                        (type, groupId) -> new ModernPorts.Timing(45_000, 5_000, 1_000),
+                        limits,
+                        background::add));
+        background.clear();
         for (int i = 0; i < log.size(); i++) {
             shard.replay(i, timer.nowMs, copy(log.get(i)));
         }
@@ -70,7 +94,7 @@ public final class ShardRunner {
     }
 
     /** Simulates a crash of the broker. Waiting requests get no response. */
-    void crash() {
+    public void crash() {
         pending.clear();
         load();
     }
@@ -110,7 +134,7 @@ public final class ShardRunner {
     }
 
     /** With NONE, commits the pending records. With an error, fails their requests. */
-    void settlePending(Errors outcome) {
+    public void settlePending(Errors outcome) {
         if (outcome == Errors.NONE) {
             committedEnd = log.size();
             shard.onHighWatermark(committedEnd);
@@ -128,26 +152,55 @@ public final class ShardRunner {
     /** Advances the time and fires the timers that are due. */
     public void waitMs(long ms) {
         long until = timer.nowMs + ms;
+        runBackground();
         for (var due = timer.takeDue(until); due.isPresent(); due = timer.takeDue(until)) {
             settle(due.get().event().apply(timer.nowMs));
+            runBackground();
         }
         timer.nowMs = until;
     }
 
-    /** Serializes and parses the record, as a write and a read of the log would. */
-    private static CoordinatorRecord copy(CoordinatorRecord record) {
-        ApiMessage key = copy(record.key(), GroupRecords.newKey(record.keyVersion()), record.keyVersion());
-        if (record.isTombstone()) {
-            return CoordinatorRecord.tombstone(key, record.keyVersion());
+    private void runBackground() {
+        while (!holdBackground && !background.isEmpty()) {
+            decide(background.remove().get());
         }
-        ApiMessage value = copy(record.value(), GroupRecords.newValue(record.keyVersion()), record.valueVersion());
-        return new CoordinatorRecord(key, record.keyVersion(), value, record.valueVersion());
     }
 
-    private static ApiMessage copy(ApiMessage from, ApiMessage to, short version) {
-        ByteBuf bytes = Unpooled.buffer();
-        from.write(new MessageWriter(bytes), version);
-        to.read(new MessageReader(bytes), version);
-        return to;
+    public void decide(Consumer<GroupDecision> event) {
+        GroupDecision decision = new GroupDecision(nowMs());
+        event.accept(decision);
+        settle(decision.result());
+    }
+
+    public long nowMs() {
+        return timer.nowMs;
+    }
+
+    /** Creates a topic or adds partitions. Returns its id. */
+    public Uuid setTopic(String name, int partitions) {
+        Uuid topicId = new Uuid(1, name.hashCode());
+        MetadataDelta delta = new MetadataDelta(image);
+        delta.setTopicId(name, topicId);
+        for (int i = 0; i < partitions; i++) {
+            delta.setAssignment(name, i, new ReplicaAssignment(List.of(0), List.of(), List.of()));
+        }
+        image = delta.apply();
+        return topicId;
+    }
+
+    /** Keeps only the last record of each key, as the log cleaner does. */
+    public void compact() {
+        Map<ByteBuffer, CoordinatorRecord> last = new LinkedHashMap<>();
+        for (CoordinatorRecord record : log) {
+            last.remove(SERDE.writeKey(record));
+            last.put(SERDE.writeKey(record), record);
+        }
+        log.clear();
+        log.addAll(last.values());
+    }
+
+    /** Serializes and parses the record, as a write and a read of the log would. */
+    private static CoordinatorRecord copy(CoordinatorRecord record) {
+        return SERDE.read(SERDE.writeKey(record), SERDE.writeValue(record));
     }
 }

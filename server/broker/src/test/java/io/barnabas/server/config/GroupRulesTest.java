@@ -45,7 +45,8 @@ class GroupRulesTest {
                 "consumer.min.session.timeout.ms=1 consumer.session.timeout.ms=5000 | less than group.consumer.session"
             })
     void shouldRefuse(String settings, String reason) {
-        String message = assertThrows(ConfigException.class, () -> config(settings)).getMessage();
+        String message =
+                assertThrows(ConfigException.class, () -> config(settings)).getMessage();
 
         assertTrue(message.contains(reason), message);
     }

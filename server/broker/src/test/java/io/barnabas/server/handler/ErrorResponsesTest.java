@@ -1,6 +1,7 @@
 package io.barnabas.server.handler;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,8 +23,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +38,8 @@ class ErrorResponsesTest {
     /** First versions of these that have a place for an error of the whole request. */
     private static final Map<ApiKeys, Integer> FIRST_WITH_ERROR = Map.of(ApiKeys.DESCRIBE_LOG_DIRS, 3);
 
-    private static final Map<Class<?>, Object> SIMPLE_ELEMENTS =
-            Map.of(String.class, "t", Byte.class, (byte) 2, Integer.class, 1, Long.class, 1L, Uuid.class, new Uuid(1, 2));
+    private static final Map<Class<?>, Object> SIMPLE_ELEMENTS = Map.of(
+            String.class, "t", Byte.class, (byte) 2, Integer.class, 1, Long.class, 1L, Uuid.class, new Uuid(1, 2));
 
     @Test
     void shouldTellApachesClientOfTheErrorInEveryVersion() throws IOException {
@@ -60,6 +63,14 @@ class ErrorResponsesTest {
                     request, version, Errors.KAFKA_STORAGE_ERROR, Errors.KAFKA_STORAGE_ERROR.message());
             // Then
             assertNotNull(response, api + " " + version);
+            if (PermissionMatrixTest.KAFKA_4.contains(api)) {
+                // The classes of 3.9 cannot read it. The contract tests compare its format with that of 4.4.
+                Set<Errors> errors = new HashSet<>();
+                response.errorCodes(version, code -> errors.add(Errors.forCode((short) code)));
+                assertTrue(encode(response, version).hasRemaining());
+                assertEquals(Set.of(Errors.KAFKA_STORAGE_ERROR), errors, api + " " + version);
+                continue;
+            }
             AbstractResponse parsed = AbstractResponse.parseResponse(
                     org.apache.kafka.common.protocol.ApiKeys.forId(api.id), encode(response, version), version);
             assertTrue(

@@ -43,7 +43,8 @@ class PermissionMatrixTest {
     private static final Set<ApiKeys> NOT_RECORDED = EnumSet.of(ApiKeys.SASL_AUTHENTICATE);
 
     /** Kafka 4's APIs, which the recording of 3.9 cannot have. The tests of their handlers check the permissions. */
-    private static final Set<ApiKeys> KAFKA_4 = EnumSet.of(ApiKeys.LIST_CONFIG_RESOURCES);
+    static final Set<ApiKeys> KAFKA_4 = EnumSet.of(
+            ApiKeys.LIST_CONFIG_RESOURCES, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE);
 
     private static TestBroker broker;
     private static PermissionMatrix matrix;

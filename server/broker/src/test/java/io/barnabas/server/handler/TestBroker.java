@@ -195,7 +195,8 @@ public final class TestBroker implements AutoCloseable {
                 (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
                 null,
                 new BrokerExecutors(
-                        scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler),
+                        scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler,
+                        scheduler),
                 Time.SYSTEM,
                 Uuid::randomUuid,
                 null,

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class SocketServerTest {
+public class SocketServerTest {
 
     @Test
     void shouldAnswerRequestsOverEveryTransport() {
@@ -510,7 +510,7 @@ class SocketServerTest {
         }
     }
 
-    static void await(BooleanSupplier condition) {
+    public static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + 10_000_000_000L;
         while (!condition.getAsBoolean()) {
             assertFalse(System.nanoTime() > deadline, "condition not met in 10 s");

@@ -21,6 +21,8 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.ModernPorts;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,7 +55,8 @@ class GroupRecordsContractTest {
                     new TopicPartition("__consumer_offsets", 0),
                     timer,
                     Uuid::randomUuid,
-                    topic -> true),
+                    topic -> true,
+                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null)),
             5000,
             bug -> {
                 throw bug;

@@ -260,6 +260,7 @@ public final class SimBroker {
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
+                thread("group-assignor"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
         return new BrokerPorts(

@@ -48,6 +48,7 @@ public final class ClassicGroup implements Group {
     private boolean gathering;
     private boolean newMemberAdded;
     private boolean assignmentInFlight;
+    private boolean downgraded;
 
     /** A new group without members. */
     public ClassicGroup(String id) {
@@ -61,6 +62,7 @@ public final class ClassicGroup implements Group {
         group.protocolType = value.protocolType().isEmpty() ? null : value.protocolType();
         group.protocolName = value.protocol();
         group.leaderId = value.leader();
+        group.downgraded = value.leader() == null && !value.members().isEmpty();
         group.stateTimestampMs = value.currentStateTimestamp();
         group.state = value.members().isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.STABLE;
         if (group.state == ClassicGroupState.STABLE && group.protocolName == null) {
@@ -119,6 +121,11 @@ public final class ClassicGroup implements Group {
     @Nullable
     String leaderId() {
         return leaderId;
+    }
+
+    /** Whether its record was written for a consumer group that went back to the classic protocol. It has no leader. */
+    boolean isDowngraded() {
+        return downgraded;
     }
 
     boolean isLeader(String memberId) {

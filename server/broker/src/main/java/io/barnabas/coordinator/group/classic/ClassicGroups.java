@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group.classic;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.message.GroupMetadataValue;
+import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.common.StoredGroups;
 import java.util.ArrayList;
@@ -23,22 +24,27 @@ public final class ClassicGroups {
 
     /** Creates the groups from their records. */
     public void load() {
-        stored.groups()
-                .forEach((groupId, record) -> groups.put(
-                        groupId,
-                        ClassicGroup.loaded(
-                                groupId, (GroupMetadataValue) requireNonNull(record.value()), record.valueVersion())));
+        stored.groups().keySet().forEach(this::load);
     }
 
-    /** The tombstone of a group was replayed. */
-    public void onDeleted(String groupId) {
+    /** Creates a group from its record. */
+    ClassicGroup load(String groupId) {
+        CoordinatorRecord record = requireNonNull(stored.groups().get(groupId));
+        ClassicGroup group = ClassicGroup.loaded(
+                groupId, (GroupMetadataValue) requireNonNull(record.value()), record.valueVersion());
+        groups.put(groupId, group);
+        return group;
+    }
+
+    /** Whether the group is in memory. One that has only committed offsets is not. */
+    public boolean isLive(String groupId) {
+        return groups.containsKey(groupId);
+    }
+
+    /** Returns null if the group is not in memory. */
+    public @Nullable ClassicSnapshot snapshot(String groupId) {
         ClassicGroup group = groups.get(groupId);
-        if (group != null) {
-            if (group.isInUse()) {
-                throw new IllegalStateException("Group " + groupId + " is deleted in state " + group.stateName());
-            }
-            forget(group);
-        }
+        return group == null ? null : ClassicSnapshot.of(group);
     }
 
     /** Returns a copy of the groups in memory. */
@@ -69,18 +75,6 @@ public final class ClassicGroups {
             }
         }
         return all;
-    }
-
-    /** Returns the number of groups in {@link #all} by the name of their state. */
-    public Map<String, Integer> countByState() {
-        Map<String, Integer> counts = new HashMap<>();
-        groups.values().forEach(group -> counts.merge(group.stateName(), 1, Integer::sum));
-        for (String groupId : stored.offsets().groupIds()) {
-            if (!groups.containsKey(groupId)) {
-                counts.merge(ClassicGroupState.EMPTY.toString(), 1, Integer::sum);
-            }
-        }
-        return counts;
     }
 
     /** Removes an empty group that was never written, or whose deletion was written. */

@@ -54,29 +54,51 @@ public final class ClassicProtocol {
 
     /** Starts the sessions of all members. Call once, after all records have been replayed. */
     public void onLoaded(long nowMs) {
-        for (ClassicGroup group : groups.live()) {
-            log.info("Loaded {} with {} members", log.where(group), group.size());
-            if (group.size() > config.maxSize()) {
-                rebalance.prepare(
-                        nowMs,
-                        group,
-                        "Freshly loaded group is over capacity (" + config.maxSize()
-                                + "): its members get a chance to commit their offsets");
-            }
-            group.members().forEach(member -> sessions.restart(group, member));
+        groups.live().forEach(group -> start(group, nowMs));
+    }
+
+    /** A consumer group has become a classic group, whose record has just been replayed. */
+    public void onDowngraded(String groupId, long nowMs) {
+        start(groups.load(groupId), nowMs);
+    }
+
+    private void start(ClassicGroup group, long nowMs) {
+        log.info("Loaded {} with {} members", log.where(group), group.size());
+        if (group.size() > config.maxSize()) {
+            rebalance.prepare(
+                    nowMs,
+                    group,
+                    "Freshly loaded group is over capacity (" + config.maxSize()
+                            + "): its members get a chance to commit their offsets");
+        } else if (group.isDowngraded()) {
+            rebalance.prepare(nowMs, group, "It was a consumer group, and its members must choose a leader");
         }
+        group.members().forEach(member -> sessions.restart(group, member));
     }
 
     /** Ends all groups, cancels their timers, and answers every waiting request with the error. */
     public void onUnloaded(Errors error) {
         for (ClassicGroup group : groups.live()) {
             log.info("Unloading {}", log.where(group));
-            timers.cancelJoin(group);
-            timers.cancelSync(group);
-            group.members().forEach(member -> sessions.cancel(group, member.id()));
-            group.pendingMembers().forEach(pending -> sessions.cancel(group, pending));
-            group.die().forEach(waiting -> waiting.accept(error));
+            end(group, error);
         }
+    }
+
+    /** The tombstone of a group was replayed. If it has members, it has become a consumer group, which they now rejoin. */
+    public void onDeleted(String groupId) {
+        ClassicGroup group = groups.find(groupId);
+        if (group != null) {
+            end(group, Errors.REBALANCE_IN_PROGRESS);
+            groups.forget(group);
+        }
+    }
+
+    private void end(ClassicGroup group, Errors error) {
+        timers.cancelJoin(group);
+        timers.cancelSync(group);
+        group.members().forEach(member -> sessions.cancel(group, member.id()));
+        group.pendingMembers().forEach(pending -> sessions.cancel(group, pending));
+        group.die().forEach(waiting -> waiting.accept(error));
     }
 
     /** The reply waits until the group's rebalance has gathered its members. */

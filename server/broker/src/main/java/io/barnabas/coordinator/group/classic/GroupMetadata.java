@@ -23,13 +23,7 @@ final class GroupMetadata {
     static CoordinatorRecord record(ClassicGroup group, Map<String, byte[]> assignment) {
         List<MemberMetadata> members = new ArrayList<>(group.size());
         for (ClassicGroupMember member : group.members()) {
-            members.add(new MemberMetadata()
-                    .setMemberId(member.id())
-                    .setGroupInstanceId(member.instanceId())
-                    .setClientId(member.clientId())
-                    .setClientHost(member.clientHost())
-                    .setSessionTimeout(member.sessionTimeoutMs())
-                    .setRebalanceTimeout(member.rebalanceTimeoutMs())
+            members.add(withoutSubscription(member)
                     .setSubscription(member.protocols().metadata(group.protocolName()))
                     .setAssignment(assignment.getOrDefault(member.id(), member.assignment())));
         }
@@ -41,6 +35,17 @@ final class GroupMetadata {
                 .setCurrentStateTimestamp(group.stateTimestampMs())
                 .setMembers(members);
         return GroupRecords.groupMetadata(group.id(), value);
+    }
+
+    static MemberMetadata withoutSubscription(ClassicGroupMember member) {
+        return new MemberMetadata()
+                .setMemberId(member.id())
+                .setGroupInstanceId(member.instanceId())
+                .setClientId(member.clientId())
+                .setClientHost(member.clientHost())
+                .setSessionTimeout(member.sessionTimeoutMs())
+                .setRebalanceTimeout(member.rebalanceTimeoutMs())
+                .setAssignment(member.assignment());
     }
 
     /** Restores a member from its record. */

@@ -24,6 +24,11 @@ public final class AppendErrors {
         };
     }
 
+    /** For records of Kafka 4's groups, whose members have no rebalance to start again. */
+    public static Errors ofHeartbeat(Errors append) {
+        return append == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : ofGroup(append);
+    }
+
     /** For reads that wait until earlier records are committed. */
     public static Errors ofRead(Errors append) {
         return append == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : ofCoordinator(append);

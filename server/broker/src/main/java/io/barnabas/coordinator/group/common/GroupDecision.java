@@ -14,6 +14,8 @@ public final class GroupDecision {
     private final List<Runnable> onCommitted = new ArrayList<>();
     private final List<Consumer<Errors>> onFailed = new ArrayList<>();
 
+    private boolean divisible;
+
     public GroupDecision(long nowMs) {
         this.nowMs = nowMs;
     }
@@ -23,19 +25,27 @@ public final class GroupDecision {
         return nowMs;
     }
 
-    /** Adds records to write. Exactly one of the two callbacks is called afterwards. */
+    /** Adds records to write. Exactly one of the two callbacks is called when they, and all earlier ones, are committed. */
     public void write(List<CoordinatorRecord> newRecords, Runnable committed, Consumer<Errors> failed) {
         records.addAll(newRecords);
         onCommitted.add(committed);
         onFailed.add(failed);
     }
 
+    /** The records need not be written atomically. If they are too large for one batch, the first ones may be written alone. */
+    public void allowSeveralBatches() {
+        divisible = true;
+    }
+
     public CoordinatorResult result() {
         if (onCommitted.isEmpty()) {
             return CoordinatorResult.nothing();
         }
-        return CoordinatorResult.write(
+        return new CoordinatorResult(
                 records,
+                null,
+                true,
+                divisible,
                 () -> onCommitted.forEach(Runnable::run),
                 error -> onFailed.forEach(failed -> failed.accept(error)));
     }

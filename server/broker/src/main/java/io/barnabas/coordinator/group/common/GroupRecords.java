@@ -1,6 +1,18 @@
 package io.barnabas.coordinator.group.common;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentKey;
+import io.barnabas.common.message.ConsumerGroupCurrentMemberAssignmentValue;
+import io.barnabas.common.message.ConsumerGroupMemberMetadataKey;
+import io.barnabas.common.message.ConsumerGroupMemberMetadataValue;
+import io.barnabas.common.message.ConsumerGroupMetadataKey;
+import io.barnabas.common.message.ConsumerGroupMetadataValue;
+import io.barnabas.common.message.ConsumerGroupRegularExpressionKey;
+import io.barnabas.common.message.ConsumerGroupRegularExpressionValue;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberKey;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberValue;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataKey;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.message.GroupMetadataKey;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.OffsetCommitKey;
@@ -9,7 +21,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The records of {@code __consumer_offsets}, in the versions that Kafka 3.9 writes them. */
+/** The records of {@code __consumer_offsets}, in the versions that Kafka 3.9 writes them, and those of Kafka 4's groups. */
 public final class GroupRecords {
     /** Key version of a committed offset. */
     public static final short OFFSET_COMMIT_KEY_VERSION = 1;
@@ -31,6 +43,12 @@ public final class GroupRecords {
         return switch (keyVersion) {
             case OLD_OFFSET_COMMIT_KEY_VERSION, OFFSET_COMMIT_KEY_VERSION -> new OffsetCommitKey();
             case GROUP_METADATA_KEY_VERSION -> new GroupMetadataKey();
+            case 3 -> new ConsumerGroupMetadataKey();
+            case 5 -> new ConsumerGroupMemberMetadataKey();
+            case 6 -> new ConsumerGroupTargetAssignmentMetadataKey();
+            case 7 -> new ConsumerGroupTargetAssignmentMemberKey();
+            case 8 -> new ConsumerGroupCurrentMemberAssignmentKey();
+            case 16 -> new ConsumerGroupRegularExpressionKey();
             default -> null;
         };
     }
@@ -40,6 +58,12 @@ public final class GroupRecords {
         return switch (keyVersion) {
             case OLD_OFFSET_COMMIT_KEY_VERSION, OFFSET_COMMIT_KEY_VERSION -> new OffsetCommitValue();
             case GROUP_METADATA_KEY_VERSION -> new GroupMetadataValue();
+            case 3 -> new ConsumerGroupMetadataValue();
+            case 5 -> new ConsumerGroupMemberMetadataValue();
+            case 6 -> new ConsumerGroupTargetAssignmentMetadataValue();
+            case 7 -> new ConsumerGroupTargetAssignmentMemberValue();
+            case 8 -> new ConsumerGroupCurrentMemberAssignmentValue();
+            case 16 -> new ConsumerGroupRegularExpressionValue();
             default -> null;
         };
     }

@@ -19,6 +19,20 @@ public final class GroupTimers {
         });
     }
 
+    /**
+     * Sets a timer of one of Kafka 4's groups.
+     *
+     * @param kind one word
+     * @param memberId empty for a timer of the whole group
+     */
+    public void schedule(String kind, String groupId, String memberId, long delayMs, Consumer<GroupDecision> event) {
+        schedule(key(kind, groupId, memberId), delayMs, event);
+    }
+
+    public void cancel(String kind, String groupId, String memberId) {
+        timer.cancel(key(kind, groupId, memberId));
+    }
+
     /** Until when the group waits for its members to join. */
     public void scheduleJoin(Group group, long delayMs, Consumer<GroupDecision> event) {
         schedule("join " + group.id(), delayMs, event);
@@ -39,16 +53,16 @@ public final class GroupTimers {
 
     /** The end of the member's session. */
     public void scheduleSession(Group group, String memberId, long delayMs, Consumer<GroupDecision> event) {
-        schedule(session(group, memberId), delayMs, event);
+        schedule(key("session", group.id(), memberId), delayMs, event);
     }
 
     public void cancelSession(Group group, String memberId) {
-        timer.cancel(session(group, memberId));
+        timer.cancel(key("session", group.id(), memberId));
     }
 
     /** Group ids can contain any character, so their length marks their end. */
-    private static String session(Group group, String memberId) {
-        return "session " + group.id().length() + " " + group.id() + " " + memberId;
+    private static String key(String kind, String groupId, String memberId) {
+        return kind + " " + groupId.length() + " " + groupId + " " + memberId;
     }
 
     /** Continues a long job after other events have run. */

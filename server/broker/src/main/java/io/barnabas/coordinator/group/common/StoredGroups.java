@@ -45,12 +45,9 @@ public final class StoredGroups {
         }
     }
 
-    /** Applies a record of an open transaction. Group records are not transactional and take effect at once. */
+    /** Applies the record of an offset in an open transaction. */
     public void replayTransactional(long producerId, long offset, CoordinatorRecord record) {
-        if (!(record.key() instanceof OffsetCommitKey key)) {
-            replay(offset, record);
-            return;
-        }
+        OffsetCommitKey key = (OffsetCommitKey) record.key();
         TopicPartition partition = partition(key);
         if (record.isTombstone()) {
             offsets.replayPendingTombstone(producerId, key.group(), partition);

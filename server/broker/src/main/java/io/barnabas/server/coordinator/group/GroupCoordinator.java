@@ -14,10 +14,13 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.GroupCounts;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.coordinator.group.common.GroupConfig;
+import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.GroupConfigs;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
@@ -31,7 +34,9 @@ import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,12 +54,14 @@ public final class GroupCoordinator {
     private final KafkaConfig config;
     private final MetadataCache metadataCache;
     private final ShardThreads threads;
+    private final Executor assignors;
     private final CoordinatorShards<GroupCoordinatorShard> shards;
     private volatile boolean active = true;
 
     /**
      * @param brokerId this broker's
      * @param metadataCache which topics there are
+     * @param assignors computes assignments and matches regular expressions
      * @param memberIds random ids
      * @param metrics gets the values of {@code GroupMetadataManager} and {@code group-coordinator-metrics}
      */
@@ -62,12 +69,15 @@ public final class GroupCoordinator {
             int brokerId,
             KafkaConfig config,
             MetadataCache metadataCache,
+            StoredGroupConfigs groupConfigs,
             ShardThreads threads,
+            Executor assignors,
             Supplier<Uuid> memberIds,
             Metrics metrics) {
         this.config = config;
         this.metadataCache = metadataCache;
         this.threads = threads;
+        this.assignors = assignors;
         ShardSettings<GroupCoordinatorShard> settings = new ShardSettings<>(
                 new GroupLoadReporter(brokerId),
                 Compression.of(CompressionType.forId(config.get(OffsetsConfigs.OFFSETS_TOPIC_COMPRESSION_CODEC))),
@@ -77,12 +87,48 @@ public final class GroupCoordinator {
                 GroupMetrics.meters(metrics));
         GroupConfig groupConfig = groupConfig(brokerId, config);
         this.shards = new CoordinatorShards<>(
-                (partition, epoch, timer) ->
-                        new GroupCoordinatorShard(groupConfig, partition, timer, memberIds, this::topicExists),
+                (partition, epoch, timer) -> {
+                    ShardBackground background = new ShardBackground(partition.partition());
+                    ModernPorts ports = new ModernPorts(
+                            metadataCache::image,
+                            (type, groupId) -> ModernSettings.timing(groupConfigs, type, groupId),
+                            ModernSettings.limits(config),
+                            background);
+                    background.shard = new GroupCoordinatorShard(
+                            groupConfig, partition, timer, memberIds, this::topicExists, ports);
+                    return background.shard;
+                },
                 new RecordSerde(GroupRecords::newKey, GroupRecords::newValue),
                 settings,
                 threads);
         GroupMetrics.register(metrics, this::count, threads.time());
+    }
+
+    /** Brings the results of background work back to the shard that has asked for it, and not to one of a later term. */
+    private final class ShardBackground implements ModernPorts.Background {
+        private final int partition;
+        private volatile GroupCoordinatorShard shard;
+
+        ShardBackground(int partition) {
+            this.partition = partition;
+        }
+
+        @Override
+        public void execute(Supplier<Consumer<GroupDecision>> work) {
+            assignors.execute(() -> {
+                Consumer<GroupDecision> event = work.get();
+                shards.runAlways(
+                        partition,
+                        current -> current == shard ? decide(event) : CoordinatorResult.nothing(),
+                        error -> LOG.debug("Partition {} does not take the result of its work: {}", partition, error));
+            });
+        }
+    }
+
+    private CoordinatorResult decide(Consumer<GroupDecision> event) {
+        GroupDecision decision = new GroupDecision(nowMs());
+        event.accept(decision);
+        return decision.result();
     }
 
     private void count(Consumer<GroupCounts> done) {
@@ -134,6 +180,12 @@ public final class GroupCoordinator {
         } else {
             refused.accept(Errors.COORDINATOR_NOT_AVAILABLE);
         }
+    }
+
+    /** Like {@link #run}, for an event that collects its consequences in a decision. */
+    public void decide(
+            String groupId, BiConsumer<GroupCoordinatorShard, GroupDecision> event, Consumer<Errors> refused) {
+        run(groupId, shard -> decide(decision -> event.accept(shard, decision)), refused);
     }
 
     /** Like {@link #run}, for an event that only reads. It works also when nothing can be committed. */

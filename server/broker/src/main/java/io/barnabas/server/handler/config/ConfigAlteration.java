@@ -137,7 +137,8 @@ public final class ConfigAlteration {
     static ConfigEntity group(String groupId) {
         if (groupId.isEmpty()) {
             throw new ApiException(
-                    Errors.INVALID_REQUEST, "The group id is empty. The brokers' settings are the default of all groups.");
+                    Errors.INVALID_REQUEST,
+                    "The group id is empty. The brokers' settings are the default of all groups.");
         }
         return ConfigEntity.group(groupId);
     }

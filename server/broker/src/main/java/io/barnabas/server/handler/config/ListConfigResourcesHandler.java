@@ -77,7 +77,9 @@ public final class ListConfigResourcesHandler implements RequestHandler<ListConf
                 yield topics;
             }
             case BROKER, BROKER_LOGGER ->
-                metadata.image().brokers().keySet().stream().map(String::valueOf).toList();
+                metadata.image().brokers().keySet().stream()
+                        .map(String::valueOf)
+                        .toList();
             case GROUP -> groups.groupIds();
             case CLIENT_METRICS -> List.of();
             case UNKNOWN -> throw new ApiException(Errors.UNSUPPORTED_VERSION);

@@ -113,7 +113,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
 
     /** The time and client of the request. The address is included only where it is stored. */
     static GroupRequest requestOf(RequestContext context, GroupCoordinator coordinator) {
-        String host = context.apiKey() == ApiKeys.JOIN_GROUP
+        String host = context.apiKey() == ApiKeys.JOIN_GROUP || context.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
                 ? "/" + context.clientAddress().getHostAddress()
                 : "";
         return new GroupRequest(coordinator.nowMs(), context.apiVersion(), context.clientId(), host);

@@ -1,5 +1,6 @@
 package io.barnabas.server.handler.group;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.message.HeartbeatRequestData;
 import io.barnabas.common.message.HeartbeatResponseData;
 import io.barnabas.common.message.JoinGroupRequestData;
@@ -14,10 +15,12 @@ import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.feature.ClusterFeatures;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** The handlers of the APIs of groups, FindCoordinator aside. */
 public final class GroupHandlers {
@@ -69,6 +72,22 @@ public final class GroupHandlers {
                 new ListGroupsHandler(coordinator),
                 new DeleteGroupsHandler(coordinator),
                 new OffsetDeleteHandler(coordinator, metadataCache));
+    }
+
+    /**
+     * The APIs of KIP-848.
+     *
+     * @param background for regular expressions
+     */
+    public static List<RequestHandler<?>> ofConsumerGroups(
+            ApiServices services,
+            GroupCoordinator coordinator,
+            ClusterFeatures features,
+            Executor background,
+            Time time) {
+        return List.of(
+                new ConsumerGroupHeartbeatHandler(coordinator, features, services.metadataCache(), background, time),
+                new ConsumerGroupDescribeHandler(coordinator, features));
     }
 
     private static JoinGroupResponseData failedJoin(

@@ -17,6 +17,8 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.ModernPorts;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.partition.InMemoryLog;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
@@ -78,7 +80,12 @@ public final class OffsetsPartition implements OwnedPartition {
                 new GroupLoadReporter(0), Compression.of(CompressionType.NONE), (short) -1, 5_000, 300, METERS);
         return new CoordinatorShards<>(
                 (of, leaderEpoch, timer) -> new GroupCoordinatorShard(
-                        CONFIG, of, timer, Uuid::randomUuid, topic -> !absentTopics.contains(topic)),
+                        CONFIG,
+                        of,
+                        timer,
+                        Uuid::randomUuid,
+                        topic -> !absentTopics.contains(topic),
+                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null)),
                 SERDE,
                 settings,
                 new ShardThreads(time, timers, loader));

@@ -165,7 +165,8 @@ class GroupConfigHandlersTest {
         assertEquals(List.of("2 t", "4 7", "8 7", "32 g"), names(list(listing(1))));
         assertEquals(List.of("32 g"), names(list(listing(1), GROUP, GROUP)));
         assertEquals(List.of(), names(list(listing(0))));
-        assertEquals(Errors.UNSUPPORTED_VERSION, list(listing(1), GROUP, (byte) 3).failure());
+        assertEquals(
+                Errors.UNSUPPORTED_VERSION, list(listing(1), GROUP, (byte) 3).failure());
         assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED, list(denied).failure());
         assertEquals(List.of("DESCRIBE_CONFIGS CLUSTER kafka-cluster"), denied.authorizations);
     }
@@ -203,7 +204,10 @@ class GroupConfigHandlersTest {
     }
 
     private String alter(String group, Type type, String name, String value) {
-        AlterableConfig change = new AlterableConfig().setName(name).setConfigOperation(type.id()).setValue(value);
+        AlterableConfig change = new AlterableConfig()
+                .setName(name)
+                .setConfigOperation(type.id())
+                .setValue(value);
         IncrementalAlterConfigsResponseData response = altering.handledBy(
                         new IncrementalAlterConfigsHandler(alteration(), () -> configs),
                         new IncrementalAlterConfigsRequestData()

@@ -1,0 +1,15 @@
+package io.barnabas.coordinator.group.modern;
+
+import java.util.Locale;
+
+/** The protocols of Kafka 4's groups. */
+public enum GroupType {
+    /** KIP-848. */
+    CONSUMER;
+
+    /** The type and the protocol type in ListGroups. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

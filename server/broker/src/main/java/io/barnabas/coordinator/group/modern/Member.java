@@ -1,0 +1,62 @@
+package io.barnabas.coordinator.group.modern;
+
+import io.barnabas.coordinator.common.PartitionId;
+import java.util.Collections;
+import java.util.SortedSet;
+
+/** A member of a {@link ModernGroup}. It has one record for each of subscription, target and progress. */
+public final class Member {
+    private final String id;
+    Subscription subscription = Subscription.NONE;
+    SortedSet<PartitionId> target = Collections.emptySortedSet();
+    Progress progress = Progress.NONE;
+
+    // These two are not persisted.
+    private long commitConnection;
+    private boolean askedToRejoin;
+
+    Member(String id) {
+        this.id = id;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public Subscription subscription() {
+        return subscription;
+    }
+
+    /** Its part of the target assignment. The set does not change. */
+    public SortedSet<PartitionId> target() {
+        return target;
+    }
+
+    public Progress progress() {
+        return progress;
+    }
+
+    public int epoch() {
+        return progress.epoch();
+    }
+
+    public boolean isClassic() {
+        return subscription.classic() != null;
+    }
+
+    /** The number of the connection on which it has last committed offsets, 0 before its first commit in this term. */
+    public long commitConnection() {
+        return commitConnection;
+    }
+
+    public void setCommitConnection(long number) {
+        commitConnection = number;
+    }
+
+    /** Sets whether a classic member has been told to send JoinGroup. Returns whether that is a change. */
+    public boolean setAskedToRejoin(boolean asked) {
+        boolean changed = askedToRejoin != asked;
+        askedToRejoin = asked;
+        return changed;
+    }
+}

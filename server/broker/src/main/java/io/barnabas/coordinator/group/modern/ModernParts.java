@@ -1,0 +1,19 @@
+package io.barnabas.coordinator.group.modern;
+
+import io.barnabas.coordinator.group.common.GroupLogger;
+import io.barnabas.coordinator.group.common.GroupTimers;
+
+/** The parts of a shard that the protocols of Kafka 4's groups share. */
+public record ModernParts(
+        ModernGroups groups,
+        TargetAssignments targets,
+        Members members,
+        ModernPorts ports,
+        GroupTimers timers,
+        GroupLogger log) {
+    public static ModernParts create(ModernPorts ports, GroupTimers timers, GroupLogger log) {
+        ModernGroups groups = new ModernGroups(timers);
+        TargetAssignments targets = new TargetAssignments(groups, ports, timers, log);
+        return new ModernParts(groups, targets, new Members(groups, ports, targets, timers, log), ports, timers, log);
+    }
+}

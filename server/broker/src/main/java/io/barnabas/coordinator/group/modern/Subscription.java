@@ -1,0 +1,58 @@
+package io.barnabas.coordinator.group.modern;
+
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member has said about itself.
+ *
+ * @param instanceId null for a dynamic member
+ * @param topics sorted, none twice
+ * @param regex subscribes to further topics; empty if there is none
+ * @param rebalanceTimeoutMs how long the member may take to give up a partition
+ * @param assignor null if the member leaves the choice to the broker
+ * @param classic null unless the member speaks the classic protocol
+ */
+public record Subscription(
+        @Nullable String instanceId,
+        Client client,
+        List<String> topics,
+        String regex,
+        int rebalanceTimeoutMs,
+        @Nullable String assignor,
+        @Nullable Classic classic) {
+    /** Of a member that has said nothing yet. */
+    public static final Subscription NONE =
+            new Subscription(null, new Client("", "", null), List.of(), "", -1, null, null);
+
+    /** @param host as Kafka shows it, {@code /127.0.0.1} */
+    public record Client(String id, String host, @Nullable String rack) {}
+
+    /**
+     * What is needed to serve a classic member, and to make its group a classic one again.
+     *
+     * @param protocols at least one, the preferred one first
+     */
+    public record Classic(int sessionTimeoutMs, List<Protocol> protocols) {}
+
+    /** A client-side assignor, with the subscription in the consumer protocol's format. */
+    public record Protocol(String name, ByteBuffer metadata) {
+        /** The buffer is only there to be compared by its content. */
+        public static Protocol of(String name, byte[] metadata) {
+            return new Protocol(name, ByteBuffer.wrap(metadata));
+        }
+
+        @SuppressWarnings("ByteBufferBackingArray") // It wraps a whole array.
+        public byte[] bytes() {
+            return metadata.array();
+        }
+    }
+
+    /** Returns names in the form that {@link #topics} has. */
+    public static List<String> sorted(Collection<String> topics) {
+        return List.copyOf(new TreeSet<>(topics));
+    }
+}

@@ -1,0 +1,125 @@
+package io.barnabas.server.handler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.ConsumerGroupDescribeRequestData;
+import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
+import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
+import io.barnabas.common.message.ConsumerGroupHeartbeatResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.network.SocketServerTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The permissions of the APIs of KIP-848, as Apache Kafka 4.4 requires them. */
+class ConsumerGroupHandlersTest {
+    private TestBroker broker;
+    private Uuid topicId;
+
+    @BeforeEach
+    void start(@TempDir Path logDir) throws IOException {
+        broker = new TestBroker(
+                logDir, Map.of("offsets.topic.num.partitions", "1", "group.consumer.assignment.interval.ms", "0"));
+        topicId = broker.cluster.create("t", 1);
+        broker.cluster.create("hidden", 1);
+        broker.cluster.create("__consumer_offsets", 1);
+        SocketServerTest.await(() -> describe("group_All").errorCode() == Errors.GROUP_ID_NOT_FOUND.code());
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+        assertEquals(Set.of(), NamedClient.ASKED_IN_CALLBACKS);
+    }
+
+    private ApiMessage ask(String client, ApiMessage request) {
+        ApiKeys api = ApiKeys.forId(request.apiKey());
+        RequestHandler<ApiMessage> handler = broker.handlers.forId(api.id);
+        FakeContext context = new FakeContext(api, 1)
+                .authorizedBy(new NamedClient(client))
+                .handledBy(handler, request)
+                .awaited();
+        return context.failure instanceof ApiException known
+                ? handler.errorResponse(request, (short) 1, known.error(), known.getMessage())
+                : context.response();
+    }
+
+    private ConsumerGroupHeartbeatResponseData join(String client, List<String> topics, String regex) {
+        return (ConsumerGroupHeartbeatResponseData) ask(
+                client,
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId("m")
+                        .setRebalanceTimeoutMs(1_000)
+                        .setSubscribedTopicNames(topics)
+                        .setSubscribedTopicRegex(regex)
+                        .setTopicPartitions(List.of()));
+    }
+
+    private ConsumerGroupDescribeResponseData.DescribedGroup describe(String client) {
+        return ((ConsumerGroupDescribeResponseData)
+                        ask(client, new ConsumerGroupDescribeRequestData().setGroupIds(List.of("g"))))
+                .groups()
+                .get(0);
+    }
+
+    @Test
+    void shouldRefuseAJoinWithoutPermissionsOrWithAnInvalidExpression() {
+        assertEquals(
+                Errors.GROUP_AUTHORIZATION_FAILED.code(),
+                join("group_Describe topic_All", List.of("t"), null).errorCode());
+        assertEquals(
+                Errors.TOPIC_AUTHORIZATION_FAILED.code(),
+                join("group_Read topic_All", List.of("t", "hidden"), null).errorCode());
+        assertEquals(
+                Errors.INVALID_REGULAR_EXPRESSION.code(),
+                join("group_Read", null, "(").errorCode());
+        assertEquals(Errors.GROUP_ID_NOT_FOUND.code(), describe("group_All").errorCode());
+    }
+
+    @Test
+    void shouldShowAndAssignOnlyTopicsThatTheClientMayDescribe() {
+        // When
+        Supplier<List<Uuid>> assigned =
+                () -> join("group_Read topic_Describe", null, ".*").assignment().topicPartitions().stream()
+                        .map(topic -> topic.topicId())
+                        .toList();
+        SocketServerTest.await(() -> !assigned.get().isEmpty());
+
+        // Then
+        assertEquals(List.of(topicId), assigned.get());
+        assertEquals(
+                Errors.GROUP_AUTHORIZATION_FAILED.code(), describe("topic_All").errorCode());
+        assertEquals(
+                Errors.TOPIC_AUTHORIZATION_FAILED.code(),
+                describe("group_Describe").errorCode());
+        assertEquals(List.of(), describe("group_Describe").members());
+        assertEquals("Stable", describe("group_Describe topic_Describe").groupState());
+    }
+
+    @Test
+    void shouldAnswerUnsupportedVersionWhileTheFeatureIsOff() {
+        // When
+        broker.cluster.alter(ConfigEntity.features(), stored -> Map.of("epoch", "9", "group.version", "0"));
+
+        // Then
+        assertEquals(
+                Errors.UNSUPPORTED_VERSION.code(),
+                join("group_All topic_All", List.of("t"), null).errorCode());
+        assertTrue(describe("group_All").errorMessage().contains("it was disabled"));
+    }
+}
