@@ -23,6 +23,7 @@
     <module>plugins</module>
     <module>integration</module>
     <module>streams</module>
+    <module>groups</module>
     <module>testkit</module>
     <module>conformance</module>
     <module>stack</module>
