@@ -22,10 +22,11 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code kafka-configs.sh}: settings of topics and brokers, and what brokers store for users, clients and addresses. */
+/** {@code kafka-configs.sh}: settings of topics, groups and brokers, and those of users, clients and addresses. */
 @Command(
         name = "kafka-configs.sh",
-        description = "Shows and changes the settings of topics and brokers, quotas, and the SCRAM passwords of users.",
+        description =
+                "Shows and changes the settings of topics, groups and brokers, quotas, and the SCRAM passwords of users.",
         footer = {
             "# Show all settings of a topic",
             "kafka-configs.sh --bootstrap-server localhost:9092 --describe --entity-type topics --entity-name orders --all",
@@ -148,9 +149,20 @@ public final class ConfigCommand extends AdminTool {
                 cure =
                         "set password.encoder.secret in server.properties and restart the broker. It encrypts passwords and"
                                 + " sasl.jaas.config.";
+            } else if (type.equals(ConfigCommandOptions.GROUPS)) {
+                cure = groupHint(Errors.forException(e));
             }
             throw e;
         }
+    }
+
+    private static String groupHint(Errors error) {
+        return switch (error) {
+            case INVALID_REQUEST, UNSUPPORTED_VERSION ->
+                "the brokers of Apache Kafka 3 have no settings of groups. All brokers must run Barnabas or Kafka 4.";
+            case INVALID_CONFIG -> "kafka-configs.sh --describe --all --group GROUP shows names and values.";
+            default -> null;
+        };
     }
 
     private void alter(Admin admin, ConfigDescriber describer, String type, String name, ConfigChanges changes)

@@ -24,9 +24,10 @@ final class ConfigCommandOptions {
     static final String BROKER_LOGGERS = "broker-loggers";
     static final String IPS = "ips";
     static final String CLIENT_METRICS = "client-metrics";
+    static final String GROUPS = "groups";
 
     private static final List<String> TYPES_OF_BROKERS =
-            List.of(TOPICS, CLIENTS, USERS, BROKERS, IPS, BROKER_LOGGERS, CLIENT_METRICS);
+            List.of(TOPICS, CLIENTS, USERS, BROKERS, IPS, BROKER_LOGGERS, CLIENT_METRICS, GROUPS);
     private static final List<String> TYPES_OF_ZOOKEEPER = List.of(USERS, BROKERS);
 
     @Heading("Actions (choose one)")
@@ -52,14 +53,14 @@ final class ConfigCommandOptions {
             completionCandidates = EntityTypes.class,
             paramLabel = "TYPE",
             description =
-                    "topics, brokers, broker-loggers, users, clients or ips. Give both users and clients for the quota of one user's client. client-metrics is refused: it needs KRaft.")
+                    "topics, groups, brokers, broker-loggers, users, clients or ips. Give both users and clients for the quota of one user's client. client-metrics is refused: it needs KRaft.")
     List<String> entityType = new ArrayList<>();
 
     @Option(
             names = "--entity-name",
             paramLabel = "NAME",
             description =
-                    "A topic, broker id, user, client id or IP address. Repeatable: the first name belongs to the first type. Default for --describe: all entities of the type.")
+                    "A topic, group, broker id, user, client id or IP address. Repeatable: the first name belongs to the first type. Default for --describe: all entities of the type.")
     List<String> entityName = new ArrayList<>();
 
     @Option(
@@ -71,6 +72,9 @@ final class ConfigCommandOptions {
     @Heading("Short forms, instead of the --entity options")
     @Option(names = "--topic", paramLabel = "NAME", description = "A topic.")
     String topic;
+
+    @Option(names = "--group", paramLabel = "ID", description = "A group. It need not exist yet.")
+    String group;
 
     @Option(names = "--broker", paramLabel = "ID", description = "A broker.")
     String broker;
@@ -100,7 +104,7 @@ final class ConfigCommandOptions {
     boolean ipDefaults;
 
     @Heading("For --describe")
-    @Option(names = "--all", description = "Also print the settings that a topic or broker inherits.")
+    @Option(names = "--all", description = "Also print the settings that a topic, group or broker inherits.")
     boolean all;
 
     @Heading("For --alter")
@@ -157,6 +161,7 @@ final class ConfigCommandOptions {
                         new Shortcut(BROKERS, broker),
                         new Shortcut(BROKER_LOGGERS, brokerLogger),
                         new Shortcut(IPS, ip),
+                        new Shortcut(GROUPS, group),
                         new Shortcut(CLIENTS, clientDefaults ? "" : null),
                         new Shortcut(USERS, userDefaults ? "" : null),
                         new Shortcut(BROKERS, brokerDefaults ? "" : null),
@@ -201,6 +206,10 @@ final class ConfigCommandOptions {
         checkTypes(types);
         List<String> names = entityNames(given);
         checkNames(types.get(0), names);
+        if (types.contains(GROUPS) && (names.contains("") || alter && names.isEmpty())) {
+            throw new UsageException(
+                    "An entity name must be specified with " + (alter ? "--alter" : "--describe") + " of groups");
+        }
         if (alter) {
             checkChanges(types, names);
         } else if (types.contains(BROKER_LOGGERS) && names.stream().allMatch(String::isEmpty)) {
@@ -320,7 +329,7 @@ final class ConfigCommandOptions {
 
     static final class EntityTypes extends Choices {
         EntityTypes() {
-            super(TOPICS, BROKERS, BROKER_LOGGERS, USERS, CLIENTS, IPS);
+            super(TOPICS, GROUPS, BROKERS, BROKER_LOGGERS, USERS, CLIENTS, IPS);
         }
     }
 }

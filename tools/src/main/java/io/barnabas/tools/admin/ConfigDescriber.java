@@ -12,11 +12,13 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 
-/** Prints the settings of topics, brokers and loggers. */
+/** Prints the settings of topics, groups, brokers and loggers. */
 final class ConfigDescriber {
     private static final int MAX_TOPIC_NAME_LENGTH = 249;
     private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
@@ -42,6 +44,7 @@ final class ConfigDescriber {
         return switch (entityType) {
             case ConfigCommandOptions.TOPICS -> ConfigResource.Type.TOPIC;
             case ConfigCommandOptions.BROKERS -> ConfigResource.Type.BROKER;
+            case ConfigCommandOptions.GROUPS -> ConfigResource.Type.GROUP;
             default -> ConfigResource.Type.BROKER_LOGGER;
         };
     }
@@ -53,6 +56,10 @@ final class ConfigDescriber {
      * @param all whether to print default values, too
      */
     void describe(String type, String name, boolean all) throws ExecutionException, InterruptedException {
+        if (type.equals(ConfigCommandOptions.GROUPS) && name != null && !all && isUnknownGroup(name)) {
+            out.println("The group '" + name + "' doesn't exist and doesn't have dynamic config.");
+            return;
+        }
         for (String each : name == null ? all(type) : List.of(name)) {
             String one = type.substring(0, type.length() - 1);
             out.println(
@@ -65,6 +72,26 @@ final class ConfigDescriber {
         }
     }
 
+    private boolean isUnknownGroup(String groupId) throws ExecutionException, InterruptedException {
+        return entries(ConfigCommandOptions.GROUPS, groupId, false).isEmpty()
+                && !existingGroups().contains(groupId);
+    }
+
+    private Set<String> existingGroups() throws ExecutionException, InterruptedException {
+        Set<String> ids = new TreeSet<>();
+        admin.listConsumerGroups().all().get().forEach(group -> ids.add(group.groupId()));
+        return ids;
+    }
+
+    /** The groups that exist or have settings. */
+    private List<String> allGroups() throws ExecutionException, InterruptedException {
+        Set<String> ids = existingGroups();
+        admin.listConfigResources(ConfigResource.Type.GROUP).get().forEach(group -> ids.add(group.name()));
+        // Old clients can commit offsets with an empty group id, which cannot have settings.
+        ids.remove("");
+        return List.copyOf(ids);
+    }
+
     private static String text(ConfigEntry entry) {
         StringJoiner synonyms = new StringJoiner(", ", "{", "}");
         for (ConfigEntry.Synonym synonym : entry.synonyms()) {
@@ -74,6 +101,9 @@ final class ConfigDescriber {
     }
 
     private List<String> all(String type) throws ExecutionException, InterruptedException {
+        if (type.equals(ConfigCommandOptions.GROUPS)) {
+            return allGroups();
+        }
         List<String> names = new ArrayList<>();
         if (type.equals(ConfigCommandOptions.TOPICS)) {
             names.addAll(admin.listTopics(true).get().keySet());
@@ -92,12 +122,12 @@ final class ConfigDescriber {
      * @param name the empty one for the default of all brokers
      */
     List<ConfigEntry> entries(String type, String name, boolean all) throws ExecutionException, InterruptedException {
-        boolean ofBrokers = !type.equals(ConfigCommandOptions.TOPICS);
-        if (!ofBrokers && !name.isEmpty()) {
-            throwIfNoTopicName(name);
-        }
-        if (ofBrokers && !name.isEmpty()) {
-            throwIfNoBroker(name);
+        if (!name.isEmpty()) {
+            if (type.equals(ConfigCommandOptions.TOPICS)) {
+                throwIfNoTopicName(name);
+            } else if (!type.equals(ConfigCommandOptions.GROUPS)) {
+                throwIfNoBroker(name);
+            }
         }
         ConfigResource resource = new ConfigResource(resourceType(type), name);
         Config config = admin.describeConfigs(List.of(resource), DescribeConfigsOptions.DEFAULT.includeSynonyms(true))
@@ -118,6 +148,7 @@ final class ConfigDescriber {
     private static ConfigEntry.Source source(String type, String name) {
         return switch (type) {
             case ConfigCommandOptions.TOPICS -> ConfigEntry.Source.DYNAMIC_TOPIC_CONFIG;
+            case ConfigCommandOptions.GROUPS -> ConfigEntry.Source.DYNAMIC_GROUP_CONFIG;
             case ConfigCommandOptions.BROKERS ->
                 name.isEmpty()
                         ? ConfigEntry.Source.DYNAMIC_DEFAULT_BROKER_CONFIG

@@ -204,6 +204,11 @@ public final class Admin implements AutoCloseable {
         return placement.listPartitionReassignments(asked, null);
     }
 
+    /** Lists resources (KIP-1142); of groups only those with settings. Fails with UNSUPPORTED_VERSION on Kafka 3. */
+    public CompletableFuture<List<ConfigResource>> listConfigResources(ConfigResource.Type type) {
+        return configs.list(type);
+    }
+
     /** Describes settings. Returns a future per resource. */
     public Map<ConfigResource, CompletableFuture<Config>> describeConfigs(Collection<ConfigResource> resources) {
         return describeConfigs(resources, DescribeConfigsOptions.DEFAULT);

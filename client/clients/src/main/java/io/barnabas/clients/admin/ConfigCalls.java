@@ -1,5 +1,6 @@
 package io.barnabas.clients.admin;
 
+import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.AdminCall.Question;
 import io.barnabas.common.message.AlterConfigsRequestData;
 import io.barnabas.common.message.AlterConfigsResponseData;
@@ -14,6 +15,8 @@ import io.barnabas.common.message.IncrementalAlterConfigsRequestData.AlterConfig
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
+import io.barnabas.common.message.ListConfigResourcesRequestData;
+import io.barnabas.common.message.ListConfigResourcesResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
@@ -57,6 +60,31 @@ final class ConfigCalls {
                     .within(options.timeoutMs()));
         });
         return futures.asMap();
+    }
+
+    CompletableFuture<List<ConfigResource>> list(ConfigResource.Type type) {
+        CompletableFuture<List<ConfigResource>> result = new CompletableFuture<>();
+        submit.accept(new AdminCall(
+                "listConfigResources",
+                Target.ANY,
+                new Question(
+                        ApiKeys.LIST_CONFIG_RESOURCES,
+                        version -> new ListConfigResourcesRequestData().setResourceTypes(List.of(type.id())),
+                        ListConfigResourcesResponseData::new,
+                        // Version 0 has no types.
+                        new VersionRange((short) 1, (short) 1)),
+                response -> result.complete(resources(type, (ListConfigResourcesResponseData) response)),
+                result::completeExceptionally));
+        return result;
+    }
+
+    private static List<ConfigResource> resources(ConfigResource.Type type, ListConfigResourcesResponseData response) {
+        if (response.errorCode() != Errors.NONE.code()) {
+            throw Errors.forCode(response.errorCode()).exception();
+        }
+        return response.configResources().stream()
+                .map(each -> new ConfigResource(type, each.resourceName()))
+                .toList();
     }
 
     private static DescribeConfigsRequestData inVersion(

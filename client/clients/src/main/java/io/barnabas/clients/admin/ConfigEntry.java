@@ -64,7 +64,8 @@ public record ConfigEntry(
         STATIC_BROKER_CONFIG,
         DEFAULT_CONFIG,
         DYNAMIC_BROKER_LOGGER_CONFIG,
-        DYNAMIC_CLIENT_METRICS_CONFIG;
+        DYNAMIC_CLIENT_METRICS_CONFIG,
+        DYNAMIC_GROUP_CONFIG;
 
         private static final Source[] BY_ID = values();
 

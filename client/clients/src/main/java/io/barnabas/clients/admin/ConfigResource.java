@@ -4,7 +4,7 @@ package io.barnabas.clients.admin;
  * A resource that has settings.
  *
  * @param type the type of the resource
- * @param name the topic's name, the broker's id; empty for the default of all brokers
+ * @param name the topic's name, the group's or broker's id; empty for the default of all brokers
  */
 public record ConfigResource(Type type, String name) {
 
@@ -13,7 +13,9 @@ public record ConfigResource(Type type, String name) {
         TOPIC(2),
         BROKER(4),
         BROKER_LOGGER(8),
-        CLIENT_METRICS(16);
+        CLIENT_METRICS(16),
+        /** Needs Barnabas or Apache Kafka 4. */
+        GROUP(32);
 
         private final byte id;
 

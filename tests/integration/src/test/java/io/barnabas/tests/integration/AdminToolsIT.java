@@ -143,6 +143,29 @@ class AdminToolsIT {
                 List.of("Dynamic configs for topic orders are:"));
     }
 
+    /** The expected lines are those of Apache Kafka 4.4. */
+    @Test
+    void shouldChangeAndShowTheSettingsOfAGroup() {
+        String session = "consumer.session.timeout.ms";
+        List<String> described = List.of(
+                "Dynamic configs for group ../a are:",
+                "  " + session + "=50000 sensitive=false synonyms={DYNAMIC_GROUP_CONFIG:" + session
+                        + "=50000, DEFAULT_CONFIG:group." + session + "=45000}");
+        List<String> completed = List.of("Completed updating config for group ../a.");
+
+        says(configs("--group ../a --alter --add-config " + session + "=50000"), 0, completed);
+        says(configs("--entity-type groups --describe"), 0, described);
+        says(configs("--entity-type groups --entity-name ../a --alter --delete-config " + session), 0, completed);
+        says(
+                configs("--group ../a --describe"),
+                0,
+                List.of("The group '../a' doesn't exist and doesn't have dynamic config."));
+    }
+
+    private static RunningProcess configs(String arguments) {
+        return cluster.tool("kafka-configs.sh", arguments.split(" "));
+    }
+
     @Test
     void shouldSayWhatIsWrongWithASetting() {
         RunningProcess wrong = says(
