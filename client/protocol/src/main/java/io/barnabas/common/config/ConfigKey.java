@@ -123,7 +123,8 @@ public record ConfigKey<T>(
     }
 
     public ConfigKey<T> named(String otherName) {
-        return new ConfigKey<>(otherName, type, defaultValue, importance, doc, validator, dynamicMode, internal, required);
+        return new ConfigKey<>(
+                otherName, type, defaultValue, importance, doc, validator, dynamicMode, internal, required);
     }
 
     public ConfigKey<T> hidden() {

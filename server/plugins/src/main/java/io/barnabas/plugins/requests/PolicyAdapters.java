@@ -44,7 +44,8 @@ final class PolicyAdapters {
             if (getsResults) {
                 values.replaceAll((key, operand) -> overrides.get(key));
             }
-            // Kafka 3.9 has no type for groups, so they get UNKNOWN. The policy must still be able to refuse the change.
+            // Kafka 3.9 has no type for groups, so they get UNKNOWN. The policy must still be able to refuse the
+            // change.
             ConfigResource resource = new ConfigResource(ConfigResource.Type.forId(resourceType), name);
             return check(
                     host,
