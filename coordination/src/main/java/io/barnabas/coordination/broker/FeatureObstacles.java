@@ -66,7 +66,7 @@ final class FeatureObstacles {
                 obstacles.putIfAbsent(
                         feature,
                         "broker " + id + " does not offer it. That needs inter.broker.protocol.version 3.5 or later,"
-                                + " and group.coordinator.rebalance.protocols must not exclude it");
+                                + " and neither group.coordinator.rebalance.protocols nor group.share.enable may exclude it");
             }
         }
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "kafka-features.sh",
         description =
-                "Shows and changes the levels of a cluster's features. group.version is the consumer protocol of KIP-848. The features of KRaft, such as metadata.version, do not exist with ZooKeeper.",
+                "Shows and changes the levels of a cluster's features. group.version is the consumer protocol of KIP-848, and share.version is share groups. The features of KRaft, such as metadata.version, do not exist with ZooKeeper.",
         subcommands = {
             FeatureCommand.Describe.class,
             FeatureCommand.Upgrade.class,

@@ -230,8 +230,12 @@ public final class BrokerConfigs {
         if (override != null) {
             synonyms.add(new Synonym(key.name(), override, ConfigSource.DYNAMIC_GROUP_CONFIG));
         }
-        synonyms.addAll(synonyms(key.brokerKey().name()));
         ConfigKey<?> definition = key.definition();
+        if (key.brokerKey() == null) {
+            synonyms.add(new Synonym(key.name(), definition.defaultText(), ConfigSource.DEFAULT_CONFIG));
+        } else {
+            synonyms.addAll(synonyms(key.brokerKey().name()));
+        }
         return new DescribedConfig(
                 key.name(),
                 definition.type().format(group.get(key)),

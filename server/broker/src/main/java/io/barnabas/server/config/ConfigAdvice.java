@@ -39,7 +39,7 @@ final class ConfigAdvice {
 
     /** Keys of features that this release does not have. */
     private static final List<String> WITHOUT_EFFECT_PREFIXES =
-            List.of("early.start.listeners", "controller.quorum.", "metadata.log.", "group.share.");
+            List.of("early.start.listeners", "controller.quorum.", "metadata.log.", "group.share.max.groups");
 
     private ConfigAdvice() {}
 

@@ -8,8 +8,11 @@ import java.util.function.Consumer;
 /** The settings of one group on this broker: its overrides, and else the broker's values. Immutable. */
 final class GroupConfig {
     /** Each heartbeat interval, with the session time-out that must be longer. */
-    private static final Map<GroupConfigKey<Integer>, GroupConfigKey<Integer>> SESSIONS =
-            Map.of(GroupConfigKey.CONSUMER_HEARTBEAT_INTERVAL_MS, GroupConfigKey.CONSUMER_SESSION_TIMEOUT_MS);
+    private static final Map<GroupConfigKey<Integer>, GroupConfigKey<Integer>> SESSIONS = Map.of(
+            GroupConfigKey.CONSUMER_HEARTBEAT_INTERVAL_MS,
+            GroupConfigKey.CONSUMER_SESSION_TIMEOUT_MS,
+            GroupConfigKey.SHARE_HEARTBEAT_INTERVAL_MS,
+            GroupConfigKey.SHARE_SESSION_TIMEOUT_MS);
 
     private final KafkaConfig broker;
     private final Map<GroupConfigKey<?>, Object> overrides = new HashMap<>();
@@ -51,6 +54,6 @@ final class GroupConfig {
 
     <T> T get(GroupConfigKey<T> key) {
         Object override = overrides.get(key);
-        return override == null ? broker.get(key.brokerKey()) : key.definition().cast(override);
+        return override == null ? key.defaultIn(broker) : key.definition().cast(override);
     }
 }

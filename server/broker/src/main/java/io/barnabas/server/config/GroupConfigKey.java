@@ -2,13 +2,15 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.config.Importance;
 import io.barnabas.server.config.keys.GroupConfigs;
+import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A setting that one group can override (KIP-848). Its name is that of the broker's key without {@code group.} in front. Two more
- * keys of the broker limit its value.
+ * A setting that one group can override (KIP-848, KIP-932). A number has the name of the broker's key without {@code group.} in
+ * front, and two more keys of the broker limit it. The other settings exist only for groups.
  *
  * @param <T> the class of its values
  */
@@ -25,10 +27,64 @@ public final class GroupConfigKey<T> {
             GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS,
             GroupConfigs.GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS,
             GroupConfigs.GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS);
+    public static final GroupConfigKey<Integer> SHARE_ASSIGNMENT_INTERVAL_MS = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_ASSIGNMENT_INTERVAL_MS,
+            ShareGroupConfigs.GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS,
+            ShareGroupConfigs.GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS);
+    public static final GroupConfigKey<Integer> SHARE_DELIVERY_COUNT_LIMIT = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_DELIVERY_COUNT_LIMIT,
+            ShareGroupConfigs.GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT,
+            ShareGroupConfigs.GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT);
+    public static final GroupConfigKey<Integer> SHARE_HEARTBEAT_INTERVAL_MS = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
+            ShareGroupConfigs.GROUP_SHARE_MIN_HEARTBEAT_INTERVAL_MS,
+            ShareGroupConfigs.GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS);
+    public static final GroupConfigKey<Integer> SHARE_PARTITION_MAX_RECORD_LOCKS = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS,
+            ShareGroupConfigs.GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS,
+            ShareGroupConfigs.GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS);
+    public static final GroupConfigKey<Integer> SHARE_RECORD_LOCK_DURATION_MS = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_RECORD_LOCK_DURATION_MS,
+            ShareGroupConfigs.GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS,
+            ShareGroupConfigs.GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS);
+    public static final GroupConfigKey<Integer> SHARE_SESSION_TIMEOUT_MS = new GroupConfigKey<>(
+            ShareGroupConfigs.GROUP_SHARE_SESSION_TIMEOUT_MS,
+            ShareGroupConfigs.GROUP_SHARE_MIN_SESSION_TIMEOUT_MS,
+            ShareGroupConfigs.GROUP_SHARE_MAX_SESSION_TIMEOUT_MS);
+    /** {@link OffsetReset#parse} reads it. */
+    public static final GroupConfigKey<String> SHARE_AUTO_OFFSET_RESET = new GroupConfigKey<>(ConfigKey.string(
+                    "share.auto.offset.reset",
+                    "latest",
+                    Importance.MEDIUM,
+                    "Where a share group starts in a partition that is new to it.")
+            .validatedBy(OffsetReset.VALIDATOR));
+
+    public static final GroupConfigKey<String> SHARE_ISOLATION_LEVEL = new GroupConfigKey<>(ConfigKey.string(
+                    "share.isolation.level",
+                    "read_uncommitted",
+                    Importance.MEDIUM,
+                    "Whether a share group gets the records of open and aborted transactions.")
+            .oneOf("read_committed", "read_uncommitted"));
+    public static final GroupConfigKey<Boolean> SHARE_RENEW_ACKNOWLEDGE_ENABLE = new GroupConfigKey<>(ConfigKey.bool(
+            "share.renew.acknowledge.enable",
+            true,
+            Importance.MEDIUM,
+            "Whether members may renew the locks of records."));
 
     /** In alphabetical order. */
-    static final List<GroupConfigKey<?>> ALL =
-            List.of(CONSUMER_ASSIGNMENT_INTERVAL_MS, CONSUMER_HEARTBEAT_INTERVAL_MS, CONSUMER_SESSION_TIMEOUT_MS);
+    static final List<GroupConfigKey<?>> ALL = List.of(
+            CONSUMER_ASSIGNMENT_INTERVAL_MS,
+            CONSUMER_HEARTBEAT_INTERVAL_MS,
+            CONSUMER_SESSION_TIMEOUT_MS,
+            SHARE_ASSIGNMENT_INTERVAL_MS,
+            SHARE_AUTO_OFFSET_RESET,
+            SHARE_DELIVERY_COUNT_LIMIT,
+            SHARE_HEARTBEAT_INTERVAL_MS,
+            SHARE_ISOLATION_LEVEL,
+            SHARE_PARTITION_MAX_RECORD_LOCKS,
+            SHARE_RECORD_LOCK_DURATION_MS,
+            SHARE_RENEW_ACKNOWLEDGE_ENABLE,
+            SHARE_SESSION_TIMEOUT_MS);
 
     private final ConfigKey<T> brokerKey;
     private final ConfigKey<T> definition;
@@ -37,9 +93,17 @@ public final class GroupConfigKey<T> {
 
     private GroupConfigKey(ConfigKey<T> brokerKey, ConfigKey<Integer> min, ConfigKey<Integer> max) {
         this.brokerKey = brokerKey;
-        this.definition = brokerKey.named(brokerKey.name().substring("group.".length()));
+        this.definition =
+                brokerKey.named(brokerKey.name().substring("group.".length())).atLeast(0);
         this.min = min;
         this.max = max;
+    }
+
+    private GroupConfigKey(ConfigKey<T> definition) {
+        this.brokerKey = null;
+        this.definition = definition;
+        this.min = null;
+        this.max = null;
     }
 
     static Optional<GroupConfigKey<?>> named(String name) {
@@ -54,9 +118,14 @@ public final class GroupConfigKey<T> {
         return definition;
     }
 
-    /** The key whose value applies to groups without an override. */
+    /** The key whose value applies to groups without an override; null if there is none. */
     ConfigKey<T> brokerKey() {
         return brokerKey;
+    }
+
+    /** The value for groups without an override. */
+    T defaultIn(KafkaConfig config) {
+        return brokerKey == null ? definition.defaultValue() : config.get(brokerKey);
     }
 
     /**
@@ -75,6 +144,8 @@ public final class GroupConfigKey<T> {
 
     /** The nearest value within the broker's limits. */
     T clamp(KafkaConfig config, T value) {
-        return definition.cast(Math.max(config.get(min), Math.min(config.get(max), (Integer) value)));
+        return min == null
+                ? value
+                : definition.cast(Math.max(config.get(min), Math.min(config.get(max), (Integer) value)));
     }
 }

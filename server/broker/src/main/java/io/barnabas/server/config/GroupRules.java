@@ -11,6 +11,18 @@ final class GroupRules {
     /** In each row, no key may be greater than the next. */
     private static final List<List<ConfigKey<Integer>>> ASCENDING = List.of(
             List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS,
+                    ShareGroupConfigs.GROUP_SHARE_ASSIGNMENT_INTERVAL_MS,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS),
+            List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT,
+                    ShareGroupConfigs.GROUP_SHARE_DELIVERY_COUNT_LIMIT,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT),
+            List.of(
+                    ShareGroupConfigs.GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS,
+                    ShareGroupConfigs.GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS,
+                    ShareGroupConfigs.GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS),
+            List.of(
                     GroupConfigs.GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS,
                     GroupConfigs.GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
                     GroupConfigs.GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS),
@@ -48,17 +60,26 @@ final class GroupRules {
                 }
             }
         }
-        ConfigKey<Integer> heartbeat = GroupConfigs.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS;
-        ConfigKey<Integer> session = GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS;
+        throwUnlessLess(
+                config,
+                GroupConfigs.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
+                GroupConfigs.GROUP_CONSUMER_SESSION_TIMEOUT_MS);
+        throwUnlessLess(
+                config,
+                ShareGroupConfigs.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
+                ShareGroupConfigs.GROUP_SHARE_SESSION_TIMEOUT_MS);
+        if (config.get(GroupConfigs.GROUP_CONSUMER_ASSIGNORS).isEmpty()) {
+            throw ConfigException.invalidValue(
+                    GroupConfigs.GROUP_CONSUMER_ASSIGNORS.name(), "", "it must name uniform, range or both");
+        }
+    }
+
+    private static void throwUnlessLess(KafkaConfig config, ConfigKey<Integer> heartbeat, ConfigKey<Integer> session) {
         if (config.get(heartbeat) >= config.get(session)) {
             throw ConfigException.invalidValue(
                     heartbeat.name(),
                     config.get(heartbeat),
                     "it must be less than " + session + ", " + config.get(session));
-        }
-        if (config.get(GroupConfigs.GROUP_CONSUMER_ASSIGNORS).isEmpty()) {
-            throw ConfigException.invalidValue(
-                    GroupConfigs.GROUP_CONSUMER_ASSIGNORS.name(), "", "it must name uniform, range or both");
         }
     }
 }

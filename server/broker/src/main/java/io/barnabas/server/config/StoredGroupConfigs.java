@@ -55,7 +55,7 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
     /** Returns the group's override within this broker's limits, or else the broker's value. It allocates nothing. */
     public <T> T get(String groupId, GroupConfigKey<T> key) {
         GroupConfig group = groups.get(groupId);
-        return group == null ? config.get(key.brokerKey()) : group.get(key);
+        return group == null ? key.defaultIn(config) : group.get(key);
     }
 
     /** The groups that have overrides, in alphabetical order. They need not exist. */

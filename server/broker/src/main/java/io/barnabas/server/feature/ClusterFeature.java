@@ -3,6 +3,7 @@ package io.barnabas.server.feature;
 import io.barnabas.common.MetadataVersion;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.GroupConfigs;
+import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +11,9 @@ import java.util.stream.Stream;
 /** A feature that has a level in {@code kafka-features.sh}. Level 0 is off. */
 public enum ClusterFeature {
     /** The consumer protocol of KIP-848. */
-    CONSUMER_GROUPS("group.version", 1, "consumer");
+    CONSUMER_GROUPS("group.version", 1, "consumer"),
+    /** Share groups (KIP-932). */
+    SHARE_GROUPS("share.version", 1, "share");
 
     private final String featureName;
     private final short maxLevel;
@@ -45,9 +48,14 @@ public enum ClusterFeature {
      * that loses the committed offsets of a whole partition when it finds one of the new records.
      */
     public boolean isOfferedWith(KafkaConfig config) {
-        return config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_5_IV0)
-                && config.get(GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS)
-                        .contains(groupType);
+        boolean wanted =
+                switch (this) {
+                    case CONSUMER_GROUPS ->
+                        config.get(GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS)
+                                .contains(groupType);
+                    case SHARE_GROUPS -> config.get(ShareGroupConfigs.GROUP_SHARE_ENABLE);
+                };
+        return wanted && config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_5_IV0);
     }
 
     /** The names of the features that a broker with these settings serves. */

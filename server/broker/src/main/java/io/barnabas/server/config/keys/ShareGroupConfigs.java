@@ -3,6 +3,7 @@ package io.barnabas.server.config.keys;
 import static io.barnabas.common.config.ConfigKey.bool;
 import static io.barnabas.common.config.ConfigKey.int16;
 import static io.barnabas.common.config.ConfigKey.int32;
+import static io.barnabas.common.config.ConfigKey.list;
 import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigKey;
@@ -57,40 +58,106 @@ public final class ShareGroupConfigs {
                     30_000,
                     MEDIUM,
                     "A record handed to a share consumer is locked for this long, milliseconds.")
-            .between(1000, 60_000);
+            .between(1000, 3_600_000);
     public static final ConfigKey<Integer> GROUP_SHARE_SESSION_TIMEOUT_MS = int32(
                     "group.share.session.timeout.ms",
                     45_000,
                     MEDIUM,
                     "A share consumer silent for this long is removed, milliseconds.")
             .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_SHARE_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.share.assignment.interval.ms",
+                    1000,
+                    MEDIUM,
+                    "Shortest pause between two assignments of one share group, milliseconds.")
+            .atLeast(0);
+    public static final ConfigKey<Integer> GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.share.min.assignment.interval.ms",
+                    0,
+                    MEDIUM,
+                    "Lower bound of assignment intervals of share groups, milliseconds.")
+            .atLeast(0);
+    public static final ConfigKey<Integer> GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS = int32(
+                    "group.share.max.assignment.interval.ms",
+                    15_000,
+                    MEDIUM,
+                    "Upper bound of assignment intervals of share groups, milliseconds.")
+            .atLeast(0);
+    public static final ConfigKey<Integer> GROUP_SHARE_DELIVERY_COUNT_LIMIT = int32(
+                    "group.share.delivery.count.limit",
+                    5,
+                    MEDIUM,
+                    "Deliveries of one record to a share group before it is given up.")
+            .between(2, 10);
+    public static final ConfigKey<Integer> GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT = int32(
+                    "group.share.min.delivery.count.limit",
+                    2,
+                    MEDIUM,
+                    "Lower bound of the delivery limits of share groups.")
+            .between(2, 5);
+    public static final ConfigKey<Integer> GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT = int32(
+                    "group.share.max.delivery.count.limit",
+                    10,
+                    MEDIUM,
+                    "Upper bound of the delivery limits of share groups.")
+            .between(5, 25);
+    public static final ConfigKey<Integer> GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS = int32(
+                    "group.share.partition.max.record.locks",
+                    2000,
+                    MEDIUM,
+                    "Records of one partition that a share group may have in flight.")
+            .between(100, 10_000);
+    public static final ConfigKey<Integer> GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS = int32(
+                    "group.share.min.partition.max.record.locks",
+                    100,
+                    MEDIUM,
+                    "Lower bound of the records in flight that a share group may set.")
+            .between(100, 2000);
+    public static final ConfigKey<Integer> GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS = int32(
+                    "group.share.max.partition.max.record.locks",
+                    4000,
+                    MEDIUM,
+                    "Upper bound of the records in flight that a share group may set.")
+            .between(2000, 10_000);
+    public static final ConfigKey<Boolean> GROUP_SHARE_ENABLE = bool(
+                    "group.share.enable", true, MEDIUM, "Whether this broker offers share groups.")
+            .hidden();
+    public static final ConfigKey<Integer> GROUP_SHARE_MAX_SHARE_SESSIONS = int32(
+                    "group.share.max.share.sessions",
+                    2000,
+                    MEDIUM,
+                    "Most share sessions of this broker. A share consumer has one with each leader.")
+            .atLeast(1);
+    public static final ConfigKey<Integer> GROUP_SHARE_MAX_SIZE = int32(
+                    "group.share.max.size", 200, MEDIUM, "Most consumers of one share group.")
+            .between(1, 1000);
 
     static final List<ConfigKey<?>> KEYS = List.of(
-            int32(
-                            "group.share.delivery.count.limit",
-                            5,
-                            MEDIUM,
-                            "Deliveries of one record to a share group before it is given up.")
-                    .between(2, 10),
-            bool("group.share.enable", false, MEDIUM, "Offer share groups.").hidden(),
+            GROUP_SHARE_ASSIGNMENT_INTERVAL_MS,
+            GROUP_SHARE_DELIVERY_COUNT_LIMIT,
+            GROUP_SHARE_ENABLE,
             GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
-            int16("group.share.max.groups", 10, MEDIUM, "Most share groups.").between(1, 100),
+            GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS,
+            GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT,
             GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS,
+            GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS,
             GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS,
             GROUP_SHARE_MAX_SESSION_TIMEOUT_MS,
-            int16("group.share.max.size", 200, MEDIUM, "Most consumers of one share group.")
-                    .between(10, 1000),
+            GROUP_SHARE_MAX_SHARE_SESSIONS,
+            GROUP_SHARE_MAX_SIZE,
+            GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS,
+            GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT,
             GROUP_SHARE_MIN_HEARTBEAT_INTERVAL_MS,
+            GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS,
             GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS,
             GROUP_SHARE_MIN_SESSION_TIMEOUT_MS,
-            int32(
-                            "group.share.partition.max.record.locks",
-                            200,
-                            MEDIUM,
-                            "Records of one partition a share group may hold locked.")
-                    .between(100, 10_000),
+            GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS,
             GROUP_SHARE_RECORD_LOCK_DURATION_MS,
-            GROUP_SHARE_SESSION_TIMEOUT_MS);
+            GROUP_SHARE_SESSION_TIMEOUT_MS,
+            int16("group.share.max.groups", 10, MEDIUM, "Has no effect: Kafka 4 has dropped this limit.")
+                    .between(1, 100),
+            list("group.share.assignors", List.of("simple"), MEDIUM, "The assignor of share groups.")
+                    .eachOneOf("simple", "org.apache.kafka.coordinator.group.assignor.SimpleAssignor"));
 
     private ShareGroupConfigs() {}
 }

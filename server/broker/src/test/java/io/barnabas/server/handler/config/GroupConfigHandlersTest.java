@@ -55,6 +55,23 @@ class GroupConfigHandlersTest {
     private ConfigPolicy policy;
 
     @Test
+    void shouldCheckSettingsThatOnlyGroupsHave() {
+        // When
+        String key = "share.auto.offset.reset";
+        assertEquals("NONE null", alter("g", Type.SET, key, "by_duration:PT1H"));
+
+        // Then
+        assertTrue(lines(describe("g"))
+                .contains(key + "=by_duration:PT1H 8 [8:" + key + "=by_duration:PT1H, 5:" + key + "=latest]"));
+        for (String invalid : List.of("none", "by_duration:", "by_duration:-PT1H", "by_duration:P106751991167300D")) {
+            assertTrue(alter("g", Type.SET, key, invalid).startsWith("INVALID_CONFIG"), invalid);
+        }
+        assertEquals(
+                "INVALID_CONFIG share.delivery.count.limit must be in the range 2 to 10 inclusive.",
+                alter("g", Type.SET, "share.delivery.count.limit", "11"));
+    }
+
+    @Test
     void shouldSetDescribeAndDelete() {
         // When
         assertEquals("NONE null", alter("g", Type.SET, SESSION, " 050000 "));
@@ -66,7 +83,7 @@ class GroupConfigHandlersTest {
                         "consumer.assignment.interval.ms=1000 5 [5:group.consumer.assignment.interval.ms=1000]",
                         HEARTBEAT + "=5000 5 [5:group." + HEARTBEAT + "=5000]",
                         SESSION + "=50000 8 [8:" + SESSION + "=50000, 5:group." + SESSION + "=45000]"),
-                lines(describe("g")));
+                lines(describe("g")).subList(0, 3));
 
         // When
         assertEquals("NONE null", alter("g", Type.DELETE, SESSION, null));

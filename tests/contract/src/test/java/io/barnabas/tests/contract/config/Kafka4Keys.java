@@ -6,22 +6,45 @@ import java.util.Set;
 /** The broker keys that differ from Apache Kafka 3.9.2 on purpose, because they belong to Kafka 4's groups. */
 final class Kafka4Keys {
     /** The type, default and importance of each new or changed key, and whether it is internal. */
-    static final Map<String, String> DEFINITIONS = Map.of(
-            "group.consumer.assignment.interval.ms", "INT 1000 MEDIUM false",
-            "group.consumer.assignors", "LIST [uniform, range] MEDIUM false",
-            "group.consumer.max.assignment.interval.ms", "INT 15000 MEDIUM false",
-            "group.consumer.migration.policy", "STRING bidirectional MEDIUM false",
-            "group.consumer.min.assignment.interval.ms", "INT 0 MEDIUM false",
-            "group.consumer.regex.refresh.interval.ms", "INT 600000 MEDIUM true",
-            "group.coordinator.rebalance.protocols", "LIST [classic, consumer] MEDIUM false");
+    static final Map<String, String> DEFINITIONS = Map.ofEntries(
+            Map.entry("group.consumer.assignment.interval.ms", "INT 1000 MEDIUM false"),
+            Map.entry("group.consumer.assignors", "LIST [uniform, range] MEDIUM false"),
+            Map.entry("group.consumer.max.assignment.interval.ms", "INT 15000 MEDIUM false"),
+            Map.entry("group.consumer.migration.policy", "STRING bidirectional MEDIUM false"),
+            Map.entry("group.consumer.min.assignment.interval.ms", "INT 0 MEDIUM false"),
+            Map.entry("group.consumer.regex.refresh.interval.ms", "INT 600000 MEDIUM true"),
+            Map.entry("group.coordinator.rebalance.protocols", "LIST [classic, consumer] MEDIUM false"),
+            Map.entry("group.share.assignment.interval.ms", "INT 1000 MEDIUM false"),
+            Map.entry("group.share.assignors", "LIST [simple] MEDIUM false"),
+            Map.entry("group.share.enable", "BOOLEAN true MEDIUM true"),
+            Map.entry("group.share.max.assignment.interval.ms", "INT 15000 MEDIUM false"),
+            Map.entry("group.share.max.delivery.count.limit", "INT 10 MEDIUM false"),
+            Map.entry("group.share.max.partition.max.record.locks", "INT 4000 MEDIUM false"),
+            Map.entry("group.share.max.share.sessions", "INT 2000 MEDIUM false"),
+            Map.entry("group.share.max.size", "INT 200 MEDIUM false"),
+            Map.entry("group.share.min.assignment.interval.ms", "INT 0 MEDIUM false"),
+            Map.entry("group.share.min.delivery.count.limit", "INT 2 MEDIUM false"),
+            Map.entry("group.share.min.partition.max.record.locks", "INT 100 MEDIUM false"),
+            Map.entry("group.share.partition.max.record.locks", "INT 2000 MEDIUM false"));
 
-    /** The keys that 3.9.2 does not have, and one for which it accepts every value. */
+    /** The keys that 3.9.2 does not have, and those for which it accepts other values. */
     static final Set<String> WITH_OTHER_VALUES = Set.of(
             "group.consumer.assignment.interval.ms",
             "group.consumer.assignors",
             "group.consumer.max.assignment.interval.ms",
             "group.consumer.min.assignment.interval.ms",
-            "group.consumer.regex.refresh.interval.ms");
+            "group.consumer.regex.refresh.interval.ms",
+            "group.share.assignment.interval.ms",
+            "group.share.assignors",
+            "group.share.max.assignment.interval.ms",
+            "group.share.max.delivery.count.limit",
+            "group.share.max.partition.max.record.locks",
+            "group.share.max.share.sessions",
+            "group.share.max.size",
+            "group.share.min.assignment.interval.ms",
+            "group.share.min.delivery.count.limit",
+            "group.share.min.partition.max.record.locks",
+            "group.share.record.lock.duration.ms");
 
     private Kafka4Keys() {}
 }
