@@ -66,6 +66,9 @@ class ClientQuotasTest {
             }
         };
         Map<String, String> settings = Map.of(
+                // The seed may choose segments that are smaller than one record of the load.
+                "log.segment.bytes",
+                "1000000",
                 "authorizer.class.name",
                 "kafka.security.authorizer.AclAuthorizer",
                 "super.users",
