@@ -79,6 +79,9 @@
         <tests.only>comparison</tests.only>
         <tests.without>plugins</tests.without>
       </properties>
+      <modules>
+        <module>apache-kafka/4.4.0</module>
+      </modules>
     </profile>
     <profile>
       <!-- Long runs, above all clusters of Apache's brokers that are rolled to ours and back: mvn verify -Prolls -->

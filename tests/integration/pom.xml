@@ -171,6 +171,25 @@
 
   <profiles>
     <profile>
+      <id>comparison</id>
+      <dependencies>
+        <!-- Only for the order, as above. -->
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-tests-apache-kafka-4.4.0</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>rolls</id>
       <properties>
         <!-- Each of these tests keeps a whole cluster busy. -->

@@ -1,5 +1,7 @@
 package io.barnabas.tests.integration;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.barnabas.common.protocol.Errors;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +11,8 @@ import java.util.Map;
 /** Apache Kafka as published on Maven Central, run as processes: {@link #RELEASE} unless another release is named. */
 public final class ApacheKafka {
     public static final String RELEASE = "3.9.2";
+    /** The reference for consumer groups and share groups. The Maven profile {@code comparison} downloads it. */
+    public static final String KRAFT_RELEASE = "4.4.0";
 
     private static final Path HOME = Installation.HOME.resolve("tests/apache-kafka");
 
@@ -20,7 +24,7 @@ public final class ApacheKafka {
 
     /**
      * @param prefix the words before the command, for example to enter a network namespace
-     * @param release {@link #RELEASE}, or a release that the Maven profile {@code rolls} downloads
+     * @param release {@link #RELEASE}, or a release that a Maven profile downloads
      */
     public static RunningProcess java(
             String name, Path work, List<String> prefix, String release, String mainClass, String... arguments) {
@@ -74,6 +78,30 @@ public final class ApacheKafka {
         RunningProcess broker = java("broker", work, prefix, RELEASE, "kafka.Kafka", arguments.toArray(String[]::new));
         broker.awaitLine("started (kafka.server.KafkaServer)", LocalCluster.START_LIMIT);
         return broker;
+    }
+
+    /** Starts {@link #KRAFT_RELEASE} as one node that is broker and controller. */
+    static RunningProcess startKRaftNode(Path work, int port, Path dataDir, String... settings) {
+        String controller = "127.0.0.1:" + Ports.free();
+        List<String> lines = new ArrayList<>(List.of(
+                "node.id=0",
+                "process.roles=broker,controller",
+                "listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://" + controller,
+                "controller.listener.names=CONTROLLER",
+                "controller.quorum.voters=0@" + controller,
+                "log.dirs=" + dataDir,
+                // The default takes half of the heap.
+                "log.cleaner.dedupe.buffer.size=8388608"));
+        lines.addAll(List.of(settings));
+        String file = Installation.write(work.resolve("server.properties"), lines.toArray(String[]::new))
+                .toString();
+        String[] format = {"format", "--cluster-id", "comparison", "--config", file};
+        try (RunningProcess tool = java("format", work, List.of(), KRAFT_RELEASE, "kafka.tools.StorageTool", format)) {
+            assertEquals(0, tool.awaitExit(LocalCluster.START_LIMIT), tool::transcript);
+        }
+        RunningProcess node = java("node", work, List.of(), KRAFT_RELEASE, "kafka.Kafka", file);
+        node.awaitLine("Kafka Server started", LocalCluster.START_LIMIT);
+        return node;
     }
 
     /** Replaces Apache's default text of each error by ours, which explains the longer ones in our own words. */

@@ -55,6 +55,13 @@ public final class BrokerOfProduct implements AutoCloseable {
         }
     }
 
+    /** Starts Apache Kafka 4 with the same settings, and without ZooKeeper. It cannot be restarted. */
+    public static BrokerOfProduct startKRaftNode(Path work, String... further) {
+        BrokerOfProduct started = new BrokerOfProduct(Product.APACHE, work, Map.of(), further);
+        started.broker = ApacheKafka.startKRaftNode(work, started.port(), started.dataDir(), started.settings);
+        return started;
+    }
+
     public String bootstrap() {
         return cluster.bootstrap();
     }

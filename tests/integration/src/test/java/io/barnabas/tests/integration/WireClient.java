@@ -1,5 +1,10 @@
 package io.barnabas.tests.integration;
 
+import io.barnabas.common.protocol.Message;
+import io.barnabas.common.protocol.MessageReader;
+import io.barnabas.common.protocol.MessageWriter;
+import io.barnabas.common.protocol.RequestHeader;
+import io.barnabas.common.protocol.ResponseHeader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +50,10 @@ public final class WireClient implements AutoCloseable {
                 .setClientId(clientId);
         ByteBuffer bytes =
                 RequestUtils.serialize(header, api.requestHeaderVersion((short) version), request, (short) version);
+        writeFrame(bytes);
+    }
+
+    private void writeFrame(ByteBuffer bytes) {
         try {
             byte[] frame = new byte[4 + bytes.remaining()];
             ByteBuffer.wrap(frame).putInt(bytes.remaining()).put(bytes);
@@ -57,10 +66,7 @@ public final class WireClient implements AutoCloseable {
     public ApiMessage receive(ApiMessage request, int version) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         try {
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] frame = new byte[in.readInt()];
-            in.readFully(frame);
-            ByteBufferAccessor body = new ByteBufferAccessor(ByteBuffer.wrap(frame));
+            ByteBufferAccessor body = new ByteBufferAccessor(readFrame());
             body.readInt();
             if (api.responseHeaderVersion((short) version) > 0) {
                 body.readUnsignedVarint();
@@ -74,6 +80,33 @@ public final class WireClient implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("no answer to " + api + " " + version + " " + request, e);
         }
+    }
+
+    /** Uses our message classes, for APIs that Apache's 3.9 lacks. Reads the answer into {@code response} and returns that. */
+    public <T extends Message> T ask(io.barnabas.common.protocol.ApiMessage request, int version, T response) {
+        RequestHeader header = new RequestHeader(request.apiKey(), (short) version, ++correlationId, clientId);
+        writeFrame(ByteBuffer.wrap(MessageWriter.toBytes(writer -> {
+            header.write(writer);
+            request.write(writer, (short) version);
+        })));
+        try {
+            MessageReader body = new MessageReader(readFrame());
+            ResponseHeader.read(body, header.toResponseHeader().headerVersion());
+            response.read(body, (short) version);
+            if (body.remaining() > 0) {
+                throw new AssertionError(body.remaining() + " bytes too many in the answer to " + request);
+            }
+            return response;
+        } catch (IOException e) {
+            throw new UncheckedIOException("no answer to version " + version + " of " + request, e);
+        }
+    }
+
+    private ByteBuffer readFrame() throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        byte[] frame = new byte[in.readInt()];
+        in.readFully(frame);
+        return ByteBuffer.wrap(frame);
     }
 
     @Override

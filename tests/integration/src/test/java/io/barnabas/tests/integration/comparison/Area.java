@@ -4,7 +4,11 @@ import java.util.List;
 
 /** Generates random steps for one part of the protocol. */
 interface Area {
-    String ALL = "produce,log,compaction,groups,admin,broker";
+    String KAFKA_3 = "produce,log,compaction,groups,admin,broker";
+    /** The areas that are compared with Apache Kafka 4, in a run of their own. */
+    List<String> KAFKA_4 = List.of("consumer-groups");
+
+    String ALL = KAFKA_3 + "," + String.join(",", KAFKA_4);
 
     Step next();
 
@@ -20,6 +24,7 @@ interface Area {
             case "groups" -> new GroupArea(world);
             case "admin" -> new AdminArea(world);
             case "broker" -> new BrokerArea(world);
+            case "consumer-groups" -> Script.area(world, ConsumerGroupScript::new);
             default -> throw new IllegalArgumentException("no area " + name + "; there are " + ALL);
         };
     }

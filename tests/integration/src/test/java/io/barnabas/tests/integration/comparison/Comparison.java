@@ -13,10 +13,13 @@ import java.util.stream.Collectors;
 /** Runs the steps of one seed against both brokers until their responses differ. */
 final class Comparison implements AutoCloseable {
     /** Matches the names of topics and groups: topic-1, topic-compacted, topic-admin-2, group-3. */
-    private static final Pattern NAME = Pattern.compile("\\b(topic(-[a-z]+)?|group)(-\\d+)?\\b");
+    private static final Pattern NAME = Pattern.compile("\\b(topic|group)(-[a-z]+)?(-\\d+)?\\b");
 
     /** UNKNOWN_SERVER_ERROR and CORRUPT_MESSAGE. */
     private static final Pattern VAGUE = Pattern.compile("errorCode=(-1|2),");
+
+    /** With {@code -Dcomparison.self=true}, a second Apache broker replaces ours. Then every difference is a false alarm. */
+    private static final Product OURS = Boolean.getBoolean("comparison.self") ? Product.APACHE : Product.BARNABAS;
 
     private final long seed;
     private final List<String> areas;
@@ -32,16 +35,24 @@ final class Comparison implements AutoCloseable {
     }
 
     static Comparison started(long seed, List<String> areas, Path work) {
-        CompletableFuture<Side> apache = CompletableFuture.supplyAsync(() -> Side.started(Product.APACHE, work));
-        Side barnabas = Side.started(Product.BARNABAS, work);
-        return new Comparison(seed, areas, apache.join(), barnabas);
+        boolean kafka4 = Area.KAFKA_4.containsAll(areas);
+        CompletableFuture<Side> apache =
+                CompletableFuture.supplyAsync(() -> Side.started(Product.APACHE, kafka4, work.resolve("apache")));
+        try {
+            Side barnabas = Side.started(OURS, kafka4, work.resolve("barnabas"));
+            return new Comparison(seed, areas, apache.join(), barnabas);
+        } catch (AssertionError e) {
+            // Our broker did not start. Apache's would keep running after the test.
+            apache.join().close();
+            throw e;
+        }
     }
 
     void play(int count) {
         World world = new World(seed);
         List<Area> chosen = Area.named(areas, world);
-        for (Step step : world.firstSteps()) {
-            play(step);
+        if (!Area.KAFKA_4.containsAll(areas)) {
+            world.firstSteps().forEach(this::play);
         }
         while (steps.size() < count) {
             play(world.choices().oneOf(chosen).next());

@@ -3,6 +3,7 @@ package io.barnabas.tests.integration.comparison;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,9 +24,22 @@ class ComparisonIT {
 
     @TestFactory
     Stream<DynamicTest> shouldAnswerAsApacheDoes() {
+        return runs(area -> !Area.KAFKA_4.contains(area));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldAnswerAsApacheKafka4Does() {
+        return runs(Area.KAFKA_4::contains);
+    }
+
+    private Stream<DynamicTest> runs(Predicate<String> ofThisRelease) {
+        List<String> areas = Stream.of(AREAS.split(",")).filter(ofThisRelease).toList();
+        if (areas.isEmpty()) {
+            return Stream.empty();
+        }
         return seeds().mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
             Path place = Files.createDirectory(work.resolve("seed-" + seed));
-            try (Comparison comparison = Comparison.started(seed, List.of(AREAS.split(",")), place)) {
+            try (Comparison comparison = Comparison.started(seed, areas, place)) {
                 comparison.play(STEPS);
             }
         }));

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -41,6 +40,14 @@ final class Side implements AutoCloseable {
         "log.cleaner.backoff.ms=100"
     };
 
+    private static final String[] KAFKA_4_SETTINGS = {
+        "offsets.topic.num.partitions=1",
+        // Members send heartbeats only in steps, so nothing may expire.
+        "group.consumer.session.timeout.ms=3600000",
+        "group.consumer.max.session.timeout.ms=3600000",
+        "group.consumer.assignment.interval.ms=0"
+    };
+
     private final BrokerOfProduct broker;
     private final Transcript transcript;
     private final Map<String, WireClient> connections = new HashMap<>();
@@ -51,12 +58,15 @@ final class Side implements AutoCloseable {
         this.transcript = new Transcript(broker.port());
     }
 
-    static Side started(Product product, Path work) {
-        Path place = work.resolve(product.name().toLowerCase(Locale.ROOT));
+    /** @param kafka4 whether the steps are those that are compared with Apache Kafka 4 */
+    static Side started(Product product, boolean kafka4, Path place) {
         if (!place.toFile().mkdir()) {
             throw new IllegalStateException(place + " cannot be made");
         }
-        Side side = new Side(BrokerOfProduct.start(product, place, SETTINGS));
+        Side side = new Side(
+                kafka4 && product == Product.APACHE
+                        ? BrokerOfProduct.startKRaftNode(place, KAFKA_4_SETTINGS)
+                        : BrokerOfProduct.start(product, place, kafka4 ? KAFKA_4_SETTINGS : SETTINGS));
         side.reconnect(List.of());
         return side;
     }
@@ -69,6 +79,14 @@ final class Side implements AutoCloseable {
     void reconnect(List<String> topics) {
         connections.values().forEach(WireClient::close);
         connections.clear();
+        awaitLeader(topics);
+        // The first request creates the offsets topic. The second succeeds once that topic is loaded.
+        ask(new FindCoordinatorRequestData().setKey("group"), 1);
+        ask(new DescribeGroupsRequestData().setGroups(List.of("group")), 1);
+    }
+
+    /** Waits until the broker leads all partitions of the topics. */
+    void awaitLeader(List<String> topics) {
         MetadataRequestData request = new MetadataRequestData()
                 .setTopics(topics.stream()
                         .map(name -> new MetadataRequestTopic().setName(name))
@@ -82,9 +100,6 @@ final class Side implements AutoCloseable {
                             .allMatch(topic -> topic.errorCode() == 0
                                     && topic.partitions().stream().allMatch(each -> each.errorCode() == 0));
         });
-        // The first request creates the offsets topic. The second succeeds once that topic is loaded.
-        ask(new FindCoordinatorRequestData().setKey("group"), 1);
-        ask(new DescribeGroupsRequestData().setGroups(List.of("group")), 1);
     }
 
     /** Sends a request on the shared connection. Requests that wait for each other need their own connections. */
