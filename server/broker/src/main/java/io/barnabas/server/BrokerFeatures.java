@@ -1,5 +1,12 @@
 package io.barnabas.server;
 
+import io.barnabas.coordinator.share.ShareStateStore;
+import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
+import io.barnabas.server.handler.discovery.CoordinatorTopic;
+import io.barnabas.server.handler.group.ShareStateHandler;
+import io.barnabas.server.coordinator.share.HighWatermarks;
+import io.barnabas.server.coordinator.share.ShareCoordinator;
+import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.metadata.EndPoint;
@@ -67,6 +74,8 @@ public final class BrokerFeatures {
     private final List<Feature> all;
     private ClusterFeatures clusterFeatures;
     private StoredGroupConfigs groupConfigs;
+    private ShareStateStore shareStates;
+    private HighWatermarks highWatermarks;
     private GroupCoordinator groups;
     private TransactionCoordinator transactions;
     private DelegationTokens tokens;
@@ -91,6 +100,7 @@ public final class BrokerFeatures {
         this.all = List.of(
                 createClusterFeatures(),
                 createGroupConfigs(),
+                createShareStates(endPoints),
                 createGroups(),
                 createConsumerGroups(),
                 createTransactions(endPoints),
@@ -117,6 +127,24 @@ public final class BrokerFeatures {
                 services -> groupConfigs.start(),
                 groupConfigs.loaded(),
                 () -> {});
+    }
+
+    private Feature createShareStates(IntFunction<EndPoint> endPoints) {
+        ShardThreads threads = shardThreads(ports.executors().groupLoader());
+        ShareCoordinator coordinator = new ShareCoordinator(config, metadataCache, replicaManager, threads, ports.metrics());
+        ShareStateClient client = new ShareStateClient(brokerId, coordinator, metadataCache, ports.links(), endPoints, threads, config.get(ShareCoordinatorConfigs.WRITE_TIMEOUT_MS));
+        shareStates = client;
+        highWatermarks = new HighWatermarks(brokerId, metadataCache, replicaManager, ports.links(), endPoints);
+        return new Feature(
+                "the share coordinator",
+                services -> ShareStateHandler.all(coordinator),
+                services -> client.start(new CoordinatorTopic(CoordinatorTopic.Kind.shareStates(config), services.autoCreation(), metadataCache, services.metadataWaits(), config, ports.time())::create),
+                NOTHING_TO_LOAD,
+                () -> {
+                    highWatermarks.close();
+                    client.close();
+                    coordinator.shutdown();
+                });
     }
 
     private Feature createGroups() {
@@ -240,6 +268,10 @@ public final class BrokerFeatures {
 
     public GroupCoordinator groupCoordinator() {
         return groups;
+    }
+
+    public ShareStateStore shareStates() {
+        return shareStates;
     }
 
     /** Null if they are disabled. */

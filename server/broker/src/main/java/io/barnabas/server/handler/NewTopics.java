@@ -1,5 +1,7 @@
 package io.barnabas.server.handler;
 
+import io.barnabas.common.config.ConfigKey;
+import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.server.config.KafkaConfig;
@@ -8,7 +10,7 @@ import io.barnabas.server.config.keys.TransactionConfigs;
 import java.util.Map;
 
 /** The configuration of topics that the broker creates itself. */
-final class NewTopics {
+public final class NewTopics {
     private static final int BROKER_DEFAULT = -1;
 
     private NewTopics() {}
@@ -44,7 +46,32 @@ final class NewTopics {
                                         config.get(TransactionConfigs.TRANSACTION_STATE_LOG_SEGMENT_BYTES)
                                                 .toString(),
                                 "unclean.leader.election.enable", "false"));
+            case InternalTopics.SHARE_GROUP_STATE -> shareGroupState(config);
             default -> new NewTopic(topic, BROKER_DEFAULT, (short) BROKER_DEFAULT, Map.of(), Map.of());
         };
+    }
+
+    /** The setting in force. With that of the offsets as the default, a single broker needs no further setting. */
+    public static ConfigKey<Short> shareReplicationFactorKey(KafkaConfig config) {
+        return config.isSet(ShareCoordinatorConfigs.STATE_TOPIC_REPLICATION_FACTOR)
+                ? ShareCoordinatorConfigs.STATE_TOPIC_REPLICATION_FACTOR
+                : OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR;
+    }
+
+    /** Not compacted, because its updates are differences. The coordinator deletes the old records. */
+    private static NewTopic shareGroupState(KafkaConfig config) {
+        short replicas = config.get(shareReplicationFactorKey(config));
+        int minIsr = Math.min(replicas, config.get(ShareCoordinatorConfigs.STATE_TOPIC_MIN_ISR));
+        return new NewTopic(
+                InternalTopics.SHARE_GROUP_STATE,
+                config.get(ShareCoordinatorConfigs.STATE_TOPIC_NUM_PARTITIONS),
+                replicas,
+                Map.of(),
+                Map.of(
+                        "cleanup.policy", "delete",
+                        "compression.type", "producer",
+                        "min.insync.replicas", Integer.toString(minIsr),
+                        "retention.ms", "-1",
+                        "segment.bytes", config.get(ShareCoordinatorConfigs.STATE_TOPIC_SEGMENT_BYTES).toString()));
     }
 }

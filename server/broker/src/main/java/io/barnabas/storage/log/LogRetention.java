@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -53,7 +54,8 @@ final class LogRetention {
     int deleteOldSegments() throws IOException {
         LogConfig config = local.config();
         int deleted = 0;
-        if (config.delete()) {
+        // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
+        if (config.delete() && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
             deleted += deleteByTime(config.retentionMs());
             deleted += deleteBySize(config.retentionBytes());
         }

@@ -101,7 +101,7 @@ public final class TestBroker implements AutoCloseable {
     private final TransactionVerifier verifier = (transactionalId, producerId, epoch, partitions, done) ->
             verifierInUse.verify(transactionalId, producerId, epoch, partitions, done);
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
-    private final BrokerFeatures features;
+    final BrokerFeatures features;
     private final ExecutorService controllerThread = Executors.newSingleThreadExecutor();
     private final LogManager logManager;
     private final SocketServer socketServer;

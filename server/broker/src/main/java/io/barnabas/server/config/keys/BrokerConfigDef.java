@@ -19,6 +19,7 @@ public final class BrokerConfigDef {
             KRaftConfigs.KEYS,
             GroupConfigs.KEYS,
             ShareGroupConfigs.KEYS,
+            ShareCoordinatorConfigs.KEYS,
             OffsetsConfigs.KEYS,
             TransactionConfigs.KEYS,
             QuotaConfigs.KEYS,

@@ -10,7 +10,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
@@ -38,7 +37,6 @@ final class CoordinatorQueue {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.AddPartitionsToTxnManager");
 
     private final int coordinator;
-    private final EndPoint endPoint;
     private final BrokerLink link;
     private final InterBrokerProtocol protocol;
     private final int timeoutMs;
@@ -50,17 +48,12 @@ final class CoordinatorQueue {
     /** Whether the broker is known to support verification. On the link's loop. */
     private boolean verifies;
 
-    CoordinatorQueue(int coordinator, EndPoint endPoint, BrokerLink link, InterBrokerProtocol protocol, int timeoutMs) {
+    CoordinatorQueue(int coordinator, BrokerLink link, InterBrokerProtocol protocol, int timeoutMs) {
         this.coordinator = coordinator;
-        this.endPoint = endPoint;
         this.link = link;
         this.protocol = protocol;
         this.verifies = protocol.isTransactionVerificationSupported();
         this.timeoutMs = timeoutMs;
-    }
-
-    EndPoint endPoint() {
-        return endPoint;
     }
 
     /** Adds the question to the next request. Questions from one event are sent together. */

@@ -1,5 +1,6 @@
 package io.barnabas.server.coordinator.transaction;
 
+import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -17,12 +18,9 @@ import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.TransactionVerifier;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -34,17 +32,11 @@ import java.util.function.IntFunction;
 public final class CoordinatorVerifier implements TransactionVerifier, AutoCloseable {
     private static final double MILLISECONDS_PER_MICROSECOND = 0.001;
 
-    private final int brokerId;
     private final MetadataCache metadataCache;
-    private final IntFunction<EndPoint> endPoints;
-    private final BrokerLinks links;
-    private final InterBrokerProtocol protocol;
-    private final int requestTimeoutMs;
     private final Time time;
     private final Histogram durations;
     private final Meter failures;
-    private final Map<Integer, CoordinatorQueue> queues = new TreeMap<>();
-    private boolean closed;
+    private final LinksByBroker<CoordinatorQueue> queues;
 
     /**
      * @param brokerId this broker
@@ -63,12 +55,8 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             int requestTimeoutMs,
             Time time,
             Metrics metrics) {
-        this.brokerId = brokerId;
         this.metadataCache = metadataCache;
-        this.endPoints = endPoints;
-        this.links = links;
-        this.protocol = protocol;
-        this.requestTimeoutMs = requestTimeoutMs;
+        this.queues = new LinksByBroker<>(links, endPoints, "AddPartitionsToTxnSender-" + brokerId, (coordinator, link) -> new CoordinatorQueue(coordinator, link, protocol, requestTimeoutMs), CoordinatorQueue::close);
         this.time = time;
         this.durations = metrics.histogram(name("VerificationTimeMs"), MILLISECONDS_PER_MICROSECOND);
         this.failures = metrics.meter(name("VerificationFailureRate"), "failures");
@@ -114,31 +102,7 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             return null;
         }
         PartitionImage state = topic.partition(GroupPartitioner.partitionFor(transactionalId, topic.indexLimit()));
-        EndPoint endPoint = state == null ? null : endPoints.apply(state.leader());
-        return endPoint == null ? null : queueTo(state.leader(), endPoint);
-    }
-
-    private CoordinatorQueue queueTo(int coordinator, EndPoint endPoint) {
-        CoordinatorQueue moved;
-        CoordinatorQueue queue;
-        synchronized (this) {
-            CoordinatorQueue known = queues.get(coordinator);
-            if (closed || known != null && known.endPoint().equals(endPoint)) {
-                return closed ? null : known;
-            }
-            moved = known;
-            queue = new CoordinatorQueue(
-                    coordinator,
-                    endPoint,
-                    links.open(coordinator, endPoint, "AddPartitionsToTxnSender-" + brokerId),
-                    protocol,
-                    requestTimeoutMs);
-            queues.put(coordinator, queue);
-        }
-        if (moved != null) {
-            moved.close();
-        }
-        return queue;
+        return state == null ? null : queues.get(state.leader());
     }
 
     static Map<TopicPartition, Errors> forEach(Collection<TopicPartition> partitions, Errors outcome) {
@@ -150,12 +114,6 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
     /** Nothing is asked any more; open questions end with an error that producers retry after. */
     @Override
     public void close() {
-        List<CoordinatorQueue> open;
-        synchronized (this) {
-            closed = true;
-            open = new ArrayList<>(queues.values());
-            queues.clear();
-        }
-        open.forEach(CoordinatorQueue::close);
+        queues.close();
     }
 }

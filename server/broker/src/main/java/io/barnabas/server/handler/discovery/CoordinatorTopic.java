@@ -1,5 +1,6 @@
 package io.barnabas.server.handler.discovery;
 
+import io.barnabas.server.handler.NewTopics;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigKey;
@@ -19,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates {@code __consumer_offsets} on the first request for a group's coordinator, and {@code __transaction_state} on
- * the first request for a transaction's coordinator.
+ * Creates {@code __consumer_offsets} on the first request for a group's coordinator, {@code __transaction_state} on
+ * the first request for a transaction's coordinator, and {@code __share_group_state} for the first share partition.
  */
 public final class CoordinatorTopic {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DefaultAutoTopicCreationManager");
@@ -52,6 +53,11 @@ public final class CoordinatorTopic {
                 "transactions state topic",
                 "no transactional producer",
                 TransactionConfigs.TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
+
+        /** The topic of share groups. */
+        public static Kind shareStates(KafkaConfig config) {
+            return new Kind(InternalTopics.SHARE_GROUP_STATE, "share group state topic", "no share group", NewTopics.shareReplicationFactorKey(config));
+        }
     }
 
     private final Kind kind;
@@ -84,7 +90,7 @@ public final class CoordinatorTopic {
     }
 
     /** Done when the topic has leaders, or when there is no point in waiting longer. Never fails. */
-    CompletableFuture<Void> create() {
+    public CompletableFuture<Void> create() {
         if (!metadataCache.image().brokers().isEmpty()) {
             return createNow();
         }

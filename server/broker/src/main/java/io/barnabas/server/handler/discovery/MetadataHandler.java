@@ -2,6 +2,7 @@ package io.barnabas.server.handler.discovery;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Node;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
@@ -186,6 +187,9 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
         TopicImage topic = image.topic(asked.name());
         if (topic != null) {
             answers.add(topics.describe(topic));
+        } else if (InternalTopics.SHARE_GROUP_STATE.equals(asked.name())) {
+            // Only share groups create it: until then the cluster may have brokers that cannot coordinate it.
+            answers.add(topics.failed(asked.name(), Errors.UNKNOWN_TOPIC_OR_PARTITION));
         } else {
             unknown.add(asked.name());
         }

@@ -2,6 +2,7 @@ package io.barnabas.server.handler.records;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.server.coordinator.share.HighWatermarks;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -67,7 +68,10 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     public void handle(RequestContext context, ListOffsetsRequestData request) {
         short version = context.apiVersion();
         Set<TopicPartition> duplicates = duplicatesOf(request);
-        Predicate<String> allowed = Permissions.allowed(
+        // ClusterAction already allows a broker to fetch every partition.
+        boolean fromBroker = HighWatermarks.CLIENT_ID.equals(context.clientId())
+                && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
+        Predicate<String> allowed = fromBroker ? topic -> true : Permissions.allowed(
                 context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         for (ListOffsetsTopic topic : request.topics()) {

@@ -25,7 +25,16 @@ final class Kafka4Keys {
             Map.entry("group.share.min.assignment.interval.ms", "INT 0 MEDIUM false"),
             Map.entry("group.share.min.delivery.count.limit", "INT 2 MEDIUM false"),
             Map.entry("group.share.min.partition.max.record.locks", "INT 100 MEDIUM false"),
-            Map.entry("group.share.partition.max.record.locks", "INT 2000 MEDIUM false"));
+            Map.entry("group.share.partition.max.record.locks", "INT 2000 MEDIUM false"),
+            Map.entry("share.coordinator.cold.partition.snapshot.interval.ms", "INT 300000 MEDIUM true"),
+            Map.entry("share.coordinator.load.buffer.size", "INT 5242880 MEDIUM false"),
+            Map.entry("share.coordinator.snapshot.update.records.per.snapshot", "INT 500 MEDIUM false"),
+            Map.entry("share.coordinator.state.topic.min.isr", "SHORT 2 MEDIUM false"),
+            Map.entry("share.coordinator.state.topic.num.partitions", "INT 50 MEDIUM false"),
+            Map.entry("share.coordinator.state.topic.prune.interval.ms", "INT 300000 MEDIUM true"),
+            Map.entry("share.coordinator.state.topic.replication.factor", "SHORT 3 MEDIUM false"),
+            Map.entry("share.coordinator.state.topic.segment.bytes", "INT 104857600 MEDIUM false"),
+            Map.entry("share.coordinator.write.timeout.ms", "INT 5000 MEDIUM false"));
 
     /** The keys that 3.9.2 does not have, and those for which it accepts other values. */
     static final Set<String> WITH_OTHER_VALUES = Set.of(
@@ -44,7 +53,16 @@ final class Kafka4Keys {
             "group.share.min.assignment.interval.ms",
             "group.share.min.delivery.count.limit",
             "group.share.min.partition.max.record.locks",
-            "group.share.record.lock.duration.ms");
+            "group.share.record.lock.duration.ms",
+            "share.coordinator.cold.partition.snapshot.interval.ms",
+            "share.coordinator.load.buffer.size",
+            "share.coordinator.snapshot.update.records.per.snapshot",
+            "share.coordinator.state.topic.min.isr",
+            "share.coordinator.state.topic.num.partitions",
+            "share.coordinator.state.topic.prune.interval.ms",
+            "share.coordinator.state.topic.replication.factor",
+            "share.coordinator.state.topic.segment.bytes",
+            "share.coordinator.write.timeout.ms");
 
     private Kafka4Keys() {}
 }

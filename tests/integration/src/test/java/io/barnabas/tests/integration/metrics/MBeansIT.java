@@ -99,6 +99,7 @@ class MBeansIT {
                     "Apache has these from the first time-out on.",
                     "type=DelayedDeleteRecordsMetrics,name=ExpiresPerSec is additional",
                     "type=DelayedProduceMetrics,name=ExpiresPerSec is additional"),
+            new Omission("Apache has no share coordinator with ZooKeeper.", "type=share-coordinator-metrics"),
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
             new Omission("The memory for requests is always limited.", "name=MemoryPoolAvailable Value"),
