@@ -125,6 +125,10 @@ final class ConsumerGroupScript extends Script {
     private void leave(ConsumerMember member) {
         members.remove(member);
         member.probe("leaves", member.request().setMemberEpoch(-1));
+        if (members.isEmpty() && classic != null) {
+            // Barnabas makes the group a classic one in an event of its own, a moment after the response.
+            Await.until("a classic group", LIMIT, () -> describe().errorCode() == Errors.GROUP_ID_NOT_FOUND.code());
+        }
         member.probe("is gone", member.request());
     }
 
