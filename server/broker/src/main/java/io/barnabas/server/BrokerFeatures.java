@@ -1,20 +1,20 @@
 package io.barnabas.server;
 
-import io.barnabas.coordinator.share.ShareStateStore;
-import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
-import io.barnabas.server.handler.discovery.CoordinatorTopic;
-import io.barnabas.server.handler.group.ShareStateHandler;
-import io.barnabas.server.coordinator.share.HighWatermarks;
-import io.barnabas.server.coordinator.share.ShareCoordinator;
-import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
+import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.group.ModernServices;
+import io.barnabas.server.coordinator.group.ShareProgress;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.coordinator.share.HighWatermarks;
+import io.barnabas.server.coordinator.share.ShareCoordinator;
+import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
 import io.barnabas.server.feature.ClusterFeatures;
@@ -23,8 +23,10 @@ import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.ListConfigResourcesHandler;
+import io.barnabas.server.handler.discovery.CoordinatorTopic;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.group.GroupHandlers;
+import io.barnabas.server.handler.group.ShareStateHandler;
 import io.barnabas.server.handler.security.DelegationTokenHandlers;
 import io.barnabas.server.handler.transaction.TransactionHandlers;
 import io.barnabas.server.metadata.MetadataCache;
@@ -103,6 +105,7 @@ public final class BrokerFeatures {
                 createShareStates(endPoints),
                 createGroups(),
                 createConsumerGroups(),
+                createShareGroups(),
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
                 createTokens());
@@ -131,14 +134,28 @@ public final class BrokerFeatures {
 
     private Feature createShareStates(IntFunction<EndPoint> endPoints) {
         ShardThreads threads = shardThreads(ports.executors().groupLoader());
-        ShareCoordinator coordinator = new ShareCoordinator(config, metadataCache, replicaManager, threads, ports.metrics());
-        ShareStateClient client = new ShareStateClient(brokerId, coordinator, metadataCache, ports.links(), endPoints, threads, config.get(ShareCoordinatorConfigs.WRITE_TIMEOUT_MS));
+        ShareCoordinator coordinator =
+                new ShareCoordinator(config, metadataCache, replicaManager, threads, ports.metrics());
+        ShareStateClient client = new ShareStateClient(
+                brokerId,
+                coordinator,
+                metadataCache,
+                ports.links(),
+                endPoints,
+                threads,
+                config.get(ShareCoordinatorConfigs.WRITE_TIMEOUT_MS));
         shareStates = client;
         highWatermarks = new HighWatermarks(brokerId, metadataCache, replicaManager, ports.links(), endPoints);
         return new Feature(
                 "the share coordinator",
                 services -> ShareStateHandler.all(coordinator),
-                services -> client.start(new CoordinatorTopic(CoordinatorTopic.Kind.shareStates(config), services.autoCreation(), metadataCache, services.metadataWaits(), config, ports.time())::create),
+                services -> client.start(new CoordinatorTopic(
+                        CoordinatorTopic.Kind.shareStates(config),
+                        services.autoCreation(),
+                        metadataCache,
+                        services.metadataWaits(),
+                        config,
+                        ports.time())::create),
                 NOTHING_TO_LOAD,
                 () -> {
                     highWatermarks.close();
@@ -152,9 +169,8 @@ public final class BrokerFeatures {
                 brokerId,
                 config,
                 metadataCache,
-                groupConfigs,
+                new ModernServices(groupConfigs, shareStates, ports.executors().assignors()),
                 shardThreads(ports.executors().groupLoader()),
-                ports.executors().assignors(),
                 ports.uuids(),
                 ports.metrics());
         groups.start(replicaManager);
@@ -170,6 +186,14 @@ public final class BrokerFeatures {
                 "the consumer groups",
                 services -> GroupHandlers.ofConsumerGroups(
                         services, groups, clusterFeatures, ports.executors().assignors(), ports.time()),
+                () -> {});
+    }
+
+    private Feature createShareGroups() {
+        ShareProgress progress = new ShareProgress(groups, shareStates, highWatermarks, metadataCache);
+        return new Feature(
+                "the share groups",
+                services -> GroupHandlers.ofShareGroups(services, groups, clusterFeatures, progress),
                 () -> {});
     }
 

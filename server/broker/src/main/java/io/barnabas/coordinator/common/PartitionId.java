@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -31,9 +31,9 @@ public record PartitionId(Uuid topicId, int index) implements Comparable<Partiti
     }
 
     /** The reverse of {@link #toTopics}. */
-    public static <T> SortedSet<PartitionId> fromTopics(
+    public static <T> NavigableSet<PartitionId> fromTopics(
             List<T> topics, Function<T, Uuid> topicId, Function<T, List<Integer>> indexes) {
-        SortedSet<PartitionId> partitions = new TreeSet<>();
+        NavigableSet<PartitionId> partitions = new TreeSet<>();
         for (T topic : topics) {
             indexes.apply(topic).forEach(index -> partitions.add(new PartitionId(topicId.apply(topic), index)));
         }

@@ -44,6 +44,7 @@ import io.barnabas.coordinator.group.consumer.MemberCommits;
 import io.barnabas.coordinator.group.modern.ModernGroup;
 import io.barnabas.coordinator.group.modern.ModernParts;
 import io.barnabas.coordinator.group.modern.ModernPorts;
+import io.barnabas.coordinator.group.share.ShareProtocol;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -63,6 +64,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     private final ModernParts modern;
     private final ConsumerProtocol consumers;
     private final Groups groups;
+    private final ShareProtocol shares;
     private final OffsetCommits offsetCommits;
     private final TransactionalOffsetCommits transactionalCommits;
     private final GroupDeletion deletion;
@@ -91,6 +93,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         this.modern = ModernParts.create(ports, timers, log);
         this.consumers = new ConsumerProtocol(config, modern, classicGroups, memberIds);
         this.groups = new Groups(classicGroups, protocol, modern);
+        this.shares = new ShareProtocol(modern, groups::find);
         this.offsetCommits = new OffsetCommits(config, groups, topicExists);
         this.transactionalCommits = new TransactionalOffsetCommits(config, groups, topicExists);
         this.deletion = new GroupDeletion(stored, groups, protocol, topicExists);
@@ -241,6 +244,11 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return consumers;
     }
 
+    /** The share groups. Use it only within an event. */
+    public ShareProtocol shares() {
+        return shares;
+    }
+
     /**
      * Call before {@link #commitOffsets}. TCP can deliver a commit on a connection that the member has abandoned, after
      * its later commits. Some clients use several connections at once, so a commit that lowers no offset always passes.
@@ -332,7 +340,18 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     /** One group of a DeleteGroups. The reply waits until its end is committed. */
     public CoordinatorResult deleteGroup(GroupRequest from, String groupId, Consumer<DeletableGroupResult> reply) {
         GroupDecision decision = new GroupDecision(from.nowMs());
-        deletion.delete(decision, groupId, reply);
+        ModernGroup group = groups.modern(groupId);
+        if (group == null || group.isConsumerGroup()) {
+            deletion.delete(decision, groupId, reply);
+        } else {
+            shares.offsets()
+                    .deleteGroup(
+                            decision,
+                            groupId,
+                            error -> reply.accept(new DeletableGroupResult()
+                                    .setGroupId(groupId)
+                                    .setErrorCode(error.code())));
+        }
         return decision.result();
     }
 

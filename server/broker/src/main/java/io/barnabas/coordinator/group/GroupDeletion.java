@@ -94,7 +94,10 @@ final class GroupDeletion {
                 pendingGone += isPending ? 1 : 0;
             }
         }
-        boolean nothingLeft = !group.isInUse() && committedGone == offsets.size() && pendingGone == pending.size();
+        boolean nothingLeft = group.hasOffsets()
+                && !group.isInUse()
+                && committedGone == offsets.size()
+                && pendingGone == pending.size();
         if (nothingLeft) {
             tombstones.addAll(groups.deletion(group, stored.groups().containsKey(group.id())));
         }
@@ -138,7 +141,7 @@ final class GroupDeletion {
     }
 
     private static Errors check(@Nullable Group group) {
-        if (group == null || group.isDead()) {
+        if (group == null || group.isDead() || !group.hasOffsets()) {
             return Errors.GROUP_ID_NOT_FOUND;
         }
         // The coordinator cannot read what members of other kinds subscribe to.

@@ -1,11 +1,11 @@
 package io.barnabas.server.handler;
 
-import io.barnabas.common.config.ConfigKey;
-import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.config.ConfigKey;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.OffsetsConfigs;
+import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
 import java.util.Map;
 
@@ -72,6 +72,8 @@ public final class NewTopics {
                         "compression.type", "producer",
                         "min.insync.replicas", Integer.toString(minIsr),
                         "retention.ms", "-1",
-                        "segment.bytes", config.get(ShareCoordinatorConfigs.STATE_TOPIC_SEGMENT_BYTES).toString()));
+                        "segment.bytes",
+                                config.get(ShareCoordinatorConfigs.STATE_TOPIC_SEGMENT_BYTES)
+                                        .toString()));
     }
 }

@@ -55,7 +55,8 @@ final class LogRetention {
         LogConfig config = local.config();
         int deleted = 0;
         // Only the share coordinator knows which of its records are obsolete, whatever log.retention.bytes says.
-        if (config.delete() && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
+        if (config.delete()
+                && !InternalTopics.SHARE_GROUP_STATE.equals(log.topicPartition().topic())) {
             deleted += deleteByTime(config.retentionMs());
             deleted += deleteBySize(config.retentionBytes());
         }

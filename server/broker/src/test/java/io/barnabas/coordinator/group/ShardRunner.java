@@ -10,6 +10,7 @@ import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.modern.ModernPorts;
+import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -38,10 +39,11 @@ public final class ShardRunner {
     public MetadataImage image = MetadataImage.EMPTY;
 
     public ModernPorts.Limits limits =
-            new ModernPorts.Limits(5, List.of(Assignor.UNIFORM, Assignor.RANGE), true, true, 600_000);
+            new ModernPorts.Limits(5, 5, List.of(Assignor.UNIFORM, Assignor.RANGE), true, true, 600_000);
     /** Work that waits while {@link #holdBackground} is set. */
     private final Deque<Supplier<Consumer<GroupDecision>>> background = new ArrayDeque<>();
 
+    public ShareStateStore shareStates;
     public boolean holdBackground;
     public GroupCoordinatorShard shard;
     public boolean holdCommits;
@@ -71,7 +73,8 @@ public final class ShardRunner {
                         () -> image,
                         (type, groupId) -> new ModernPorts.Timing(45_000, 5_000, 1_000),
                         limits,
-                        background::add));
+                        new Background(),
+                        shareStates));
         background.clear();
         for (int i = 0; i < log.size(); i++) {
             shard.replay(i, timer.nowMs, copy(log.get(i)));
@@ -158,6 +161,24 @@ public final class ShardRunner {
             runBackground();
         }
         timer.nowMs = until;
+    }
+
+    private final class Background implements ModernPorts.Background {
+        private final ManualTimer term = timer;
+
+        @Override
+        public void execute(Supplier<Consumer<GroupDecision>> work) {
+            background.add(work);
+        }
+
+        @Override
+        public void resume(Consumer<GroupDecision> event, Runnable unloaded) {
+            if (term == timer) {
+                background.add(() -> event);
+            } else {
+                unloaded.run();
+            }
+        }
     }
 
     private void runBackground() {

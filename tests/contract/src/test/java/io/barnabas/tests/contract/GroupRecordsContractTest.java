@@ -56,7 +56,7 @@ class GroupRecordsContractTest {
                     timer,
                     Uuid::randomUuid,
                     topic -> true,
-                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null)),
+                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null)),
             5000,
             bug -> {
                 throw bug;

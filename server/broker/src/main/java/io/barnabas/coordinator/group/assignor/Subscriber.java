@@ -2,8 +2,10 @@ package io.barnabas.coordinator.group.assignor;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.coordinator.common.PartitionId;
+import java.util.NavigableSet;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A member as an assignor sees it.
@@ -12,7 +14,12 @@ import java.util.SortedSet;
  * @param topics the partition count of each subscribed topic
  * @param current its present target. It may have partitions that no longer exist, or that another member has too
  */
-public record Subscriber(String name, SortedMap<Uuid, Integer> topics, SortedSet<PartitionId> current) {
+public record Subscriber(String name, SortedMap<Uuid, Integer> topics, NavigableSet<PartitionId> current) {
+    Stream<PartitionId> partitions() {
+        return topics.entrySet().stream().flatMap(topic -> IntStream.range(0, topic.getValue())
+                .mapToObj(index -> new PartitionId(topic.getKey(), index)));
+    }
+
     boolean mayHave(PartitionId partition) {
         return partition.index() < topics.getOrDefault(partition.topicId(), 0);
     }

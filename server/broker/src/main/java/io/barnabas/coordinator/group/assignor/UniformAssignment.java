@@ -12,9 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +70,8 @@ final class UniformAssignment {
             return partitions.removeLast();
         }
 
-        SortedSet<PartitionId> all() {
-            SortedSet<PartitionId> all = new TreeSet<>();
+        NavigableSet<PartitionId> all() {
+            NavigableSet<PartitionId> all = new TreeSet<>();
             byTopic.values().forEach(all::addAll);
             return all;
         }
@@ -86,7 +86,7 @@ final class UniformAssignment {
         this.members = members;
     }
 
-    List<SortedSet<PartitionId>> compute() {
+    List<NavigableSet<PartitionId>> compute() {
         for (Subscriber member : members) {
             Share share = new Share(member, shares.size());
             shares.add(share);

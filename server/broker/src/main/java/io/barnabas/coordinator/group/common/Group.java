@@ -35,6 +35,11 @@ public interface Group {
     /** Whether the members are Kafka's consumers, whose subscriptions the coordinator can read. */
     boolean isConsumerGroup();
 
+    /** Whether the group can have committed offsets, and ends when they have expired. A share group does not. */
+    default boolean hasOffsets() {
+        return true;
+    }
+
     /** Whether a member is subscribed to the topic, or may be. */
     boolean mayBeSubscribedTo(String topic);
 

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,19 +83,19 @@ final class ClassicFormats {
     }
 
     /** What a member of a cooperative assignor keeps during a rebalance. */
-    static SortedSet<PartitionId> owned(Subscription.Classic classic, MetadataImage image) {
+    static NavigableSet<PartitionId> owned(Subscription.Classic classic, MetadataImage image) {
         return known(PartitionId.fromTopics(
                 subscription(classic.protocols().get(0).bytes()).ownedPartitions(),
                 each -> image.topicId(each.topic()),
                 each -> each.partitions()));
     }
 
-    static SortedSet<PartitionId> partitions(ConsumerProtocolAssignment assignment, MetadataImage image) {
+    static NavigableSet<PartitionId> partitions(ConsumerProtocolAssignment assignment, MetadataImage image) {
         return known(PartitionId.fromTopics(
                 assignment.assignedPartitions(), each -> image.topicId(each.topic()), each -> each.partitions()));
     }
 
-    private static SortedSet<PartitionId> known(SortedSet<PartitionId> partitions) {
+    private static NavigableSet<PartitionId> known(NavigableSet<PartitionId> partitions) {
         partitions.removeIf(partition -> partition.topicId().equals(Uuid.ZERO_UUID) || partition.index() < 0);
         return partitions;
     }

@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.Members;
 import io.barnabas.coordinator.group.modern.Progress;
 import io.barnabas.coordinator.group.modern.Subscription;
 import java.util.List;
@@ -73,10 +74,7 @@ final class HeartbeatRules {
     static Subscription apply(Subscription old, GroupRequest from, ConsumerGroupHeartbeatRequestData request) {
         return new Subscription(
                 request.instanceId() == null ? old.instanceId() : request.instanceId(),
-                new Subscription.Client(
-                        from.clientId(),
-                        from.clientHost(),
-                        request.rackId() == null ? old.client().rack() : request.rackId()),
+                old.client().update(from, request.rackId()),
                 request.subscribedTopicNames() == null
                         ? old.topics()
                         : Subscription.sorted(request.subscribedTopicNames()),
@@ -97,10 +95,7 @@ final class HeartbeatRules {
                 && owned != null
                 && progress.assigned().keySet().containsAll(owned);
         if (epoch != progress.epoch() && !missedResponse) {
-            throw new ApiException(
-                    Errors.FENCED_MEMBER_EPOCH,
-                    "The member has epoch " + progress.epoch() + ", not " + epoch
-                            + ". It must give up all its partitions and join again.");
+            throw Members.fenced(progress.epoch(), epoch);
         }
     }
 }

@@ -15,9 +15,9 @@ import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +109,7 @@ final class MemberUpdates {
         }
         MetadataImage image = ports.metadata().get();
         Set<String> matched = Objects.requireNonNullElse(group.topicsOf(subscription.regex()), Set.of());
-        SortedSet<PartitionId> target = new TreeSet<>(member.target());
+        NavigableSet<PartitionId> target = new TreeSet<>(member.target());
         target.removeIf(partition -> {
             String topic = image.topicName(partition.topicId());
             return topic != null

@@ -30,8 +30,8 @@ import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 
 /**
  * Changes the type of a group while its members go on consuming. A classic group becomes a consumer group when the first member
@@ -115,7 +115,7 @@ final class Migration {
 
     private static void addMembers(
             ModernGroup group, ClassicSnapshot classic, MetadataImage image, List<CoordinatorRecord> records) {
-        List<SortedSet<PartitionId>> held = new ArrayList<>();
+        List<NavigableSet<PartitionId>> held = new ArrayList<>();
         Set<PartitionId> taken = new HashSet<>();
         for (ClassicSnapshot.Member member : classic.members()) {
             ConsumerProtocolAssignment assignment =
@@ -124,7 +124,7 @@ final class Migration {
                 throw new ApiException(
                         Errors.GROUP_ID_NOT_FOUND, "its assignor sends data to the members, as Kafka Streams does");
             }
-            SortedSet<PartitionId> partitions = ClassicFormats.partitions(assignment, image);
+            NavigableSet<PartitionId> partitions = ClassicFormats.partitions(assignment, image);
             partitions.removeIf(partition -> !taken.add(partition));
             held.add(partitions);
         }

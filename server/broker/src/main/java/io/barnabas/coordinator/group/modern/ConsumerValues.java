@@ -19,28 +19,30 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The values of a consumer group's records, in the format of Apache Kafka 4.4. */
-final class ConsumerValues {
-    private ConsumerValues() {}
-
-    static ApiMessage epoch(int epoch, long metadataHash) {
+/** The values of a consumer group's records. */
+final class ConsumerValues implements Values {
+    @Override
+    public ApiMessage epoch(int epoch, long metadataHash) {
         return new ConsumerGroupMetadataValue().setEpoch(epoch).setMetadataHash(metadataHash);
     }
 
-    static ApiMessage targetEpoch(int epoch, long nowMs) {
+    @Override
+    public ApiMessage targetEpoch(int epoch, long nowMs) {
         return new ConsumerGroupTargetAssignmentMetadataValue()
                 .setAssignmentEpoch(epoch)
                 .setAssignmentTimestamp(nowMs);
     }
 
-    static ApiMessage target(Collection<PartitionId> partitions) {
+    @Override
+    public ApiMessage target(Collection<PartitionId> partitions) {
         return new ConsumerGroupTargetAssignmentMemberValue()
                 .setTopicPartitions(PartitionId.toTopics(
                         partitions,
                         (id, indexes) -> new TopicPartition().setTopicId(id).setPartitions(indexes)));
     }
 
-    static ApiMessage subscription(Subscription member) {
+    @Override
+    public ApiMessage subscription(Subscription member) {
         ConsumerGroupMemberMetadataValue value = new ConsumerGroupMemberMetadataValue()
                 .setInstanceId(member.instanceId())
                 .setRackId(member.client().rack())
@@ -63,7 +65,8 @@ final class ConsumerValues {
         return value;
     }
 
-    static ApiMessage progress(Progress progress) {
+    @Override
+    public ApiMessage progress(Progress progress) {
         return new ConsumerGroupCurrentMemberAssignmentValue()
                 .setMemberEpoch(progress.epoch())
                 .setPreviousMemberEpoch(progress.previousEpoch())
@@ -81,8 +84,8 @@ final class ConsumerValues {
                         .toList()));
     }
 
-    /** @param name see {@link RecordKey#name} */
-    static void replay(ModernGroup group, String name, ApiMessage message) {
+    @Override
+    public void replay(ModernGroup group, String name, ApiMessage message) {
         if (message instanceof ConsumerGroupCurrentMemberAssignmentValue value) {
             group.setProgress(group.getOrAdd(name), read(value));
         } else if (message instanceof ConsumerGroupTargetAssignmentMemberValue value) {

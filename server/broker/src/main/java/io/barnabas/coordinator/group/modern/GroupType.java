@@ -5,7 +5,9 @@ import java.util.Locale;
 /** The protocols of Kafka 4's groups. */
 public enum GroupType {
     /** KIP-848. */
-    CONSUMER;
+    CONSUMER,
+    /** KIP-932. */
+    SHARE;
 
     /** The type and the protocol type in ListGroups. */
     @Override

@@ -2,13 +2,13 @@ package io.barnabas.coordinator.group.modern;
 
 import io.barnabas.coordinator.common.PartitionId;
 import java.util.Collections;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 
 /** A member of a {@link ModernGroup}. It has one record for each of subscription, target and progress. */
 public final class Member {
     private final String id;
     Subscription subscription = Subscription.NONE;
-    SortedSet<PartitionId> target = Collections.emptySortedSet();
+    NavigableSet<PartitionId> target = Collections.emptyNavigableSet();
     Progress progress = Progress.NONE;
 
     // These two are not persisted.
@@ -28,7 +28,7 @@ public final class Member {
     }
 
     /** Its part of the target assignment. The set does not change. */
-    public SortedSet<PartitionId> target() {
+    public NavigableSet<PartitionId> target() {
         return target;
     }
 

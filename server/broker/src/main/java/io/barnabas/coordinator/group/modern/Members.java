@@ -55,6 +55,13 @@ public final class Members {
         }
     }
 
+    public static ApiException fenced(int memberEpoch, int requestEpoch) {
+        return new ApiException(
+                Errors.FENCED_MEMBER_EPOCH,
+                "The member has epoch " + memberEpoch + ", not " + requestEpoch
+                        + ". It must give up its partitions and join again.");
+    }
+
     /** The error of a request that needs another type of group. Clients' tools print it, and scripts match it. */
     public static ApiException notFound(String groupId, @Nullable Group found, GroupType wanted) {
         String reason = found == null ? " not found." : " is not a " + wanted + " group.";

@@ -30,6 +30,7 @@ public final class ModernGroup implements Group {
     /** The topics that each regular expression has matched. The sets do not change. */
     final Map<String, Set<String>> regexTopics = new HashMap<>();
 
+    StateTopics stateTopics = StateTopics.NONE;
     int epoch = FIRST_EPOCH;
     /** Of the subscribed topics, when the target was computed. */
     long metadataHash;
@@ -67,6 +68,11 @@ public final class ModernGroup implements Group {
 
     public int targetEpoch() {
         return targetEpoch;
+    }
+
+    /** Of a share group. */
+    public StateTopics stateTopics() {
+        return stateTopics;
     }
 
     /** Whether the target assignment is out of date. */
@@ -177,6 +183,9 @@ public final class ModernGroup implements Group {
         if (members.isEmpty()) {
             return "Empty";
         }
+        if (type == GroupType.SHARE) {
+            return "Stable";
+        }
         if (isAssigning()) {
             return "Assigning";
         }
@@ -208,6 +217,11 @@ public final class ModernGroup implements Group {
     @Override
     public boolean isConsumerGroup() {
         return type == GroupType.CONSUMER;
+    }
+
+    @Override
+    public boolean hasOffsets() {
+        return isConsumerGroup();
     }
 
     @Override

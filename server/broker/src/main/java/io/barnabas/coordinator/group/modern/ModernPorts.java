@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.modern;
 
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupDecision;
+import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -19,7 +20,8 @@ public record ModernPorts(
         Supplier<MetadataImage> metadata,
         BiFunction<GroupType, String, Timing> timing,
         Limits limits,
-        Background background) {
+        Background background,
+        ShareStateStore shareStates) {
     /**
      * All in milliseconds.
      *
@@ -34,15 +36,26 @@ public record ModernPorts(
      * @param regexRefreshMs how often a regular expression is resolved although no topic has changed, for changes of ACLs
      */
     public record Limits(
-            int maxConsumers, List<Assignor> assignors, boolean upgrade, boolean downgrade, int regexRefreshMs) {}
+            int maxConsumers,
+            int maxShareConsumers,
+            List<Assignor> assignors,
+            boolean upgrade,
+            boolean downgrade,
+            int regexRefreshMs) {}
 
     /** Runs what may take long outside the shard's events. */
-    @FunctionalInterface
     public interface Background {
         /**
          * @param work runs on another thread, so it may use only what does not change. It returns an event, which runs in the
          *     shard afterwards unless that has been unloaded
          */
         void execute(Supplier<Consumer<GroupDecision>> work);
+
+        /**
+         * Runs an event in the shard. Any thread may call this.
+         *
+         * @param unloaded runs instead if the shard has been unloaded
+         */
+        void resume(Consumer<GroupDecision> event, Runnable unloaded);
     }
 }

@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.modern.RecordKey.Part;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,7 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes and replays the records of a {@link ModernGroup}. */
 public final class ModernRecords {
+    private static final Values CONSUMER = new ConsumerValues();
+    private static final Values SHARE = new ShareValues();
+
     private ModernRecords() {}
+
+    private static Values values(ModernGroup group) {
+        return group.isConsumerGroup() ? CONSUMER : SHARE;
+    }
 
     /** The records without which the group does not exist, with an empty target of the same epoch. */
     public static List<CoordinatorRecord> creation(ModernGroup group, int epoch) {
@@ -30,23 +38,24 @@ public final class ModernRecords {
     }
 
     static CoordinatorRecord epoch(ModernGroup group, int epoch, long metadataHash) {
-        return RecordKey.of(group, Part.GROUP, "").with(ConsumerValues.epoch(epoch, metadataHash));
+        return RecordKey.of(group, Part.GROUP, "").with(values(group).epoch(epoch, metadataHash));
     }
 
     static CoordinatorRecord targetEpoch(ModernGroup group, int epoch, long nowMs) {
-        return RecordKey.of(group, Part.TARGET_EPOCH, "").with(ConsumerValues.targetEpoch(epoch, nowMs));
+        return RecordKey.of(group, Part.TARGET_EPOCH, "").with(values(group).targetEpoch(epoch, nowMs));
     }
 
     public static CoordinatorRecord subscription(ModernGroup group, String memberId, Subscription subscription) {
-        return RecordKey.of(group, Part.SUBSCRIPTION, memberId).with(ConsumerValues.subscription(subscription));
+        return RecordKey.of(group, Part.SUBSCRIPTION, memberId)
+                .with(values(group).subscription(subscription));
     }
 
     public static CoordinatorRecord target(ModernGroup group, String memberId, Collection<PartitionId> partitions) {
-        return RecordKey.of(group, Part.TARGET, memberId).with(ConsumerValues.target(partitions));
+        return RecordKey.of(group, Part.TARGET, memberId).with(values(group).target(partitions));
     }
 
     public static CoordinatorRecord progress(ModernGroup group, String memberId, Progress progress) {
-        return RecordKey.of(group, Part.PROGRESS, memberId).with(ConsumerValues.progress(progress));
+        return RecordKey.of(group, Part.PROGRESS, memberId).with(values(group).progress(progress));
     }
 
     public static CoordinatorRecord regex(ModernGroup group, String regex, Set<String> topics, long nowMs) {
@@ -54,6 +63,11 @@ public final class ModernRecords {
                 .with(new ConsumerGroupRegularExpressionValue()
                         .setTopics(Subscription.sorted(topics))
                         .setTimestamp(nowMs));
+    }
+
+    /** @param image must know all topics */
+    public static CoordinatorRecord stateTopics(ModernGroup group, StateTopics topics, MetadataImage image) {
+        return RecordKey.of(group, Part.STATE_TOPICS, "").with(ShareValues.stateTopics(topics, image));
     }
 
     public static List<CoordinatorRecord> removal(ModernGroup group, Member member) {
@@ -76,6 +90,9 @@ public final class ModernRecords {
         List<RecordKey> keys = new ArrayList<>();
         group.members().forEach(member -> keys.addAll(keys(group, member)));
         group.regexTopics.keySet().forEach(regex -> keys.add(RecordKey.of(group, Part.REGEX, regex)));
+        if (!group.isConsumerGroup()) {
+            keys.add(RecordKey.of(group, Part.STATE_TOPICS, ""));
+        }
         keys.add(RecordKey.of(group, Part.TARGET_EPOCH, ""));
         keys.add(RecordKey.of(group, Part.GROUP, ""));
         return keys;
@@ -88,7 +105,7 @@ public final class ModernRecords {
 
     static void replay(ModernGroup group, RecordKey key, @Nullable ApiMessage value) {
         if (value != null) {
-            ConsumerValues.replay(group, key.name(), value);
+            values(group).replay(group, key.name(), value);
             return;
         }
         Member member = group.member(key.name());
@@ -99,7 +116,7 @@ public final class ModernRecords {
         } else if (member != null && key.part() == Part.PROGRESS) {
             group.setProgress(member, Progress.NONE);
         } else if (member != null && key.part() == Part.TARGET) {
-            member.target = Collections.emptySortedSet();
+            member.target = Collections.emptyNavigableSet();
         }
     }
 }

@@ -3,8 +3,8 @@ package io.barnabas.coordinator.group.modern;
 import io.barnabas.coordinator.common.PartitionId;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.NavigableSet;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -44,8 +44,8 @@ public record Progress(
     }
 
     /** The partitions that no other member may get yet. */
-    public SortedSet<PartitionId> held() {
-        SortedSet<PartitionId> held = new TreeSet<>(assigned.keySet());
+    public NavigableSet<PartitionId> held() {
+        NavigableSet<PartitionId> held = new TreeSet<>(assigned.keySet());
         held.addAll(revoking.keySet());
         return held;
     }

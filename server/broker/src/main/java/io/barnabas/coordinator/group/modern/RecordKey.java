@@ -6,6 +6,12 @@ import io.barnabas.common.message.ConsumerGroupMetadataKey;
 import io.barnabas.common.message.ConsumerGroupRegularExpressionKey;
 import io.barnabas.common.message.ConsumerGroupTargetAssignmentMemberKey;
 import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataKey;
+import io.barnabas.common.message.ShareGroupCurrentMemberAssignmentKey;
+import io.barnabas.common.message.ShareGroupMemberMetadataKey;
+import io.barnabas.common.message.ShareGroupMetadataKey;
+import io.barnabas.common.message.ShareGroupStatePartitionMetadataKey;
+import io.barnabas.common.message.ShareGroupTargetAssignmentMemberKey;
+import io.barnabas.common.message.ShareGroupTargetAssignmentMetadataKey;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +29,10 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
         SUBSCRIPTION,
         TARGET,
         PROGRESS,
-        REGEX
+        /** Only in consumer groups. */
+        REGEX,
+        /** Only in share groups. */
+        STATE_TOPICS
     }
 
     static RecordKey of(ModernGroup group, Part part, String name) {
@@ -45,6 +54,23 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
         } else if (message instanceof ConsumerGroupRegularExpressionKey key) {
             return new RecordKey(GroupType.CONSUMER, Part.REGEX, key.groupId(), key.regularExpression());
         }
+        return ofShare(message);
+    }
+
+    private static @Nullable RecordKey ofShare(ApiMessage message) {
+        if (message instanceof ShareGroupCurrentMemberAssignmentKey key) {
+            return new RecordKey(GroupType.SHARE, Part.PROGRESS, key.groupId(), key.memberId());
+        } else if (message instanceof ShareGroupTargetAssignmentMemberKey key) {
+            return new RecordKey(GroupType.SHARE, Part.TARGET, key.groupId(), key.memberId());
+        } else if (message instanceof ShareGroupMemberMetadataKey key) {
+            return new RecordKey(GroupType.SHARE, Part.SUBSCRIPTION, key.groupId(), key.memberId());
+        } else if (message instanceof ShareGroupMetadataKey key) {
+            return new RecordKey(GroupType.SHARE, Part.GROUP, key.groupId(), "");
+        } else if (message instanceof ShareGroupTargetAssignmentMetadataKey key) {
+            return new RecordKey(GroupType.SHARE, Part.TARGET_EPOCH, key.groupId(), "");
+        } else if (message instanceof ShareGroupStatePartitionMetadataKey key) {
+            return new RecordKey(GroupType.SHARE, Part.STATE_TOPICS, key.groupId(), "");
+        }
         return null;
     }
 
@@ -59,19 +85,41 @@ record RecordKey(GroupType type, Part part, String groupId, String name) {
     }
 
     private ApiMessage message() {
+        boolean share = type == GroupType.SHARE;
         return switch (part) {
-            case GROUP -> new ConsumerGroupMetadataKey().setGroupId(groupId);
-            case TARGET_EPOCH -> new ConsumerGroupTargetAssignmentMetadataKey().setGroupId(groupId);
+            case GROUP ->
+                share
+                        ? new ShareGroupMetadataKey().setGroupId(groupId)
+                        : new ConsumerGroupMetadataKey().setGroupId(groupId);
+            case TARGET_EPOCH ->
+                share
+                        ? new ShareGroupTargetAssignmentMetadataKey().setGroupId(groupId)
+                        : new ConsumerGroupTargetAssignmentMetadataKey().setGroupId(groupId);
             case SUBSCRIPTION ->
-                new ConsumerGroupMemberMetadataKey().setGroupId(groupId).setMemberId(name);
+                share
+                        ? new ShareGroupMemberMetadataKey().setGroupId(groupId).setMemberId(name)
+                        : new ConsumerGroupMemberMetadataKey()
+                                .setGroupId(groupId)
+                                .setMemberId(name);
             case TARGET ->
-                new ConsumerGroupTargetAssignmentMemberKey().setGroupId(groupId).setMemberId(name);
+                share
+                        ? new ShareGroupTargetAssignmentMemberKey()
+                                .setGroupId(groupId)
+                                .setMemberId(name)
+                        : new ConsumerGroupTargetAssignmentMemberKey()
+                                .setGroupId(groupId)
+                                .setMemberId(name);
             case PROGRESS ->
-                new ConsumerGroupCurrentMemberAssignmentKey()
-                        .setGroupId(groupId)
-                        .setMemberId(name);
+                share
+                        ? new ShareGroupCurrentMemberAssignmentKey()
+                                .setGroupId(groupId)
+                                .setMemberId(name)
+                        : new ConsumerGroupCurrentMemberAssignmentKey()
+                                .setGroupId(groupId)
+                                .setMemberId(name);
             case REGEX ->
                 new ConsumerGroupRegularExpressionKey().setGroupId(groupId).setRegularExpression(name);
+            case STATE_TOPICS -> new ShareGroupStatePartitionMetadataKey().setGroupId(groupId);
         };
     }
 }

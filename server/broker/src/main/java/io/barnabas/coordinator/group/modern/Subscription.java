@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.modern;
 
+import io.barnabas.coordinator.group.common.GroupRequest;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -29,7 +30,12 @@ public record Subscription(
             new Subscription(null, new Client("", "", null), List.of(), "", -1, null, null);
 
     /** @param host as Kafka shows it, {@code /127.0.0.1} */
-    public record Client(String id, String host, @Nullable String rack) {}
+    public record Client(String id, String host, @Nullable String rack) {
+        /** The client after a heartbeat, in which the rack is null if it has not changed. */
+        public Client update(GroupRequest from, @Nullable String newRack) {
+            return new Client(from.clientId(), from.clientHost(), newRack == null ? rack : newRack);
+        }
+    }
 
     /**
      * What is needed to serve a classic member, and to make its group a classic one again.
@@ -49,6 +55,11 @@ public record Subscription(
         public byte[] bytes() {
             return metadata.array();
         }
+    }
+
+    /** Of a member of a share group. */
+    public static Subscription ofShare(Client client, List<String> topics) {
+        return new Subscription(null, client, topics, "", -1, null, null);
     }
 
     /** Returns names in the form that {@link #topics} has. */

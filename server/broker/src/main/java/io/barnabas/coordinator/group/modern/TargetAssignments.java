@@ -17,11 +17,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Computes a group's target assignment in the background when its epoch has risen: one at a time, and not too often. */
 public final class TargetAssignments {
@@ -34,8 +35,21 @@ public final class TargetAssignments {
     /** The groups whose computation is scheduled, running or being written. */
     private final Set<String> pending = new HashSet<>();
 
+    private Preparation preparation = (decision, group, done) -> false;
+
+    /** What must happen before a group's partitions can be assigned. */
+    @FunctionalInterface
+    public interface Preparation {
+        /**
+         * Returns false if there is nothing to do.
+         *
+         * @param done runs in a later event, after success and after failure
+         */
+        boolean begin(GroupDecision decision, ModernGroup group, Runnable done);
+    }
+
     /** What a computation knows of a member. */
-    private record Input(String memberId, Subscription subscription, SortedSet<PartitionId> target) {}
+    private record Input(String memberId, Subscription subscription, NavigableSet<PartitionId> target) {}
 
     /** What a computation knows of a group. Nothing in it changes. */
     private record Job(
@@ -43,7 +57,8 @@ public final class TargetAssignments {
             Assignor assignor,
             List<Input> members,
             Map<String, Set<String>> regexTopics,
-            MetadataImage image) {}
+            MetadataImage image,
+            @Nullable StateTopics stateTopics) {}
 
     /** @param changed the records of the members whose target changes, by member id */
     private record Result(int epoch, long metadataHash, Map<String, CoordinatorRecord> changed) {}
@@ -55,8 +70,15 @@ public final class TargetAssignments {
         this.log = log;
     }
 
+    public void setPreparation(Preparation newPreparation) {
+        preparation = newPreparation;
+    }
+
     /** The assignor that most members ask for, or the default one. */
     public Assignor assignor(ModernGroup group) {
+        if (!group.isConsumerGroup()) {
+            return Assignor.SIMPLE;
+        }
         Assignor chosen = ports.limits().assignors().get(0);
         long most = 0;
         for (Assignor assignor : ports.limits().assignors()) {
@@ -78,7 +100,7 @@ public final class TargetAssignments {
         if (group.isAssigning() || group.checkedTopicsVersion == image.topicsVersion() || !isComplete(image)) {
             return false;
         }
-        if (hash(group.subscribedTopics(), image) != group.metadataHash) {
+        if (hash(partitionCounts(group.subscribedTopics(), image, null)) != group.metadataHash) {
             return true;
         }
         group.checkedTopicsVersion = image.topicsVersion();
@@ -90,17 +112,12 @@ public final class TargetAssignments {
         return image.topic(InternalTopics.GROUP_METADATA) != null;
     }
 
-    private static long hash(Set<String> topics, MetadataImage image) {
+    private static long hash(Map<Uuid, Integer> partitionCounts) {
         long sum = 0;
-        for (String name : topics) {
-            TopicImage topic = image.topic(name);
-            if (topic != null) {
-                // The id is random. An odd factor makes the product differ for each partition count.
-                sum += (topic.topicId().mostSignificantBits() * 31
-                                        + topic.topicId().leastSignificantBits()
-                                | 1)
-                        * topic.indexLimit();
-            }
+        for (Map.Entry<Uuid, Integer> topic : partitionCounts.entrySet()) {
+            // The id is random. An odd factor makes the product differ for each partition count.
+            sum += ((topic.getKey().mostSignificantBits() * 31 + topic.getKey().leastSignificantBits()) | 1)
+                    * topic.getValue();
         }
         return sum;
     }
@@ -119,21 +136,31 @@ public final class TargetAssignments {
     }
 
     private void schedule(String groupId, long delayMs) {
-        timers.schedule("assign", groupId, "", delayMs, decision -> start(groupId));
+        timers.schedule("assign", groupId, "", delayMs, decision -> start(decision, groupId, false));
     }
 
-    private void start(String groupId) {
+    private void start(GroupDecision event, String groupId, boolean isPrepared) {
         ModernGroup group = groups.find(groupId);
         MetadataImage image = ports.metadata().get();
         if (group == null || !group.isAssigning()) {
             pending.remove(groupId);
         } else if (!isComplete(image)) {
             schedule(groupId, RETRY_MS);
-        } else {
+        } else if (isPrepared
+                || !preparation.begin(
+                        event,
+                        group,
+                        () -> timers.schedule("assign", groupId, "", 0, later -> start(later, groupId, true)))) {
             List<Input> members = group.members().stream()
                     .map(member -> new Input(member.id(), member.subscription, member.target))
                     .toList();
-            Job job = new Job(group.epoch, assignor(group), members, new HashMap<>(group.regexTopics), image);
+            Job job = new Job(
+                    group.epoch,
+                    assignor(group),
+                    members,
+                    new HashMap<>(group.regexTopics),
+                    image,
+                    group.isConsumerGroup() ? null : group.stateTopics);
             ports.background().execute(() -> {
                 try {
                     Result result = compute(group, job);
@@ -149,7 +176,6 @@ public final class TargetAssignments {
     private static Result compute(ModernGroup group, Job job) {
         // Most members of a group have the same subscription.
         Map<List<Object>, SortedMap<Uuid, Integer>> resolved = new HashMap<>();
-        Set<String> allTopics = new HashSet<>();
         List<Subscriber> subscribers = new ArrayList<>();
         for (Input member : job.members) {
             Subscription wanted = member.subscription;
@@ -157,13 +183,12 @@ public final class TargetAssignments {
                     resolved.computeIfAbsent(List.of(wanted.topics(), wanted.regex()), key -> {
                         Set<String> names = new HashSet<>(wanted.topics());
                         names.addAll(job.regexTopics.getOrDefault(wanted.regex(), Set.of()));
-                        allTopics.addAll(names);
-                        return partitionCounts(names, job.image);
+                        return partitionCounts(names, job.image, job.stateTopics);
                     });
             subscribers.add(new Subscriber(
                     Objects.requireNonNullElse(wanted.instanceId(), member.memberId), topics, member.target));
         }
-        List<SortedSet<PartitionId>> targets = job.assignor.assign(subscribers);
+        List<NavigableSet<PartitionId>> targets = job.assignor.assign(subscribers);
         Map<String, CoordinatorRecord> changed = new LinkedHashMap<>();
         for (int i = 0; i < targets.size(); i++) {
             Input member = job.members.get(i);
@@ -171,15 +196,23 @@ public final class TargetAssignments {
                 changed.put(member.memberId, ModernRecords.target(group, member.memberId, targets.get(i)));
             }
         }
-        return new Result(job.epoch, hash(allTopics, job.image), changed);
+        Map<Uuid, Integer> allTopics = new HashMap<>();
+        resolved.values().forEach(allTopics::putAll);
+        return new Result(job.epoch, hash(allTopics), changed);
     }
 
-    private static SortedMap<Uuid, Integer> partitionCounts(Set<String> names, MetadataImage image) {
+    /**
+     * @param stateTopics if not null, only initialized partitions count. If any is missing, the hash then differs from that of the
+     *     topics, so that the next heartbeat starts another attempt
+     */
+    private static SortedMap<Uuid, Integer> partitionCounts(
+            Set<String> names, MetadataImage image, @Nullable StateTopics stateTopics) {
         SortedMap<Uuid, Integer> counts = new TreeMap<>();
         for (String name : names) {
             TopicImage topic = image.topic(name);
             if (topic != null && !topic.topicId().equals(Uuid.ZERO_UUID)) {
-                counts.put(topic.topicId(), topic.indexLimit());
+                int usable = stateTopics == null ? Integer.MAX_VALUE : stateTopics.usable(topic.topicId());
+                counts.put(topic.topicId(), Math.min(usable, topic.indexLimit()));
             }
         }
         return counts;

@@ -20,7 +20,6 @@ import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.GroupConfigs;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.runtime.CoordinatorShards;
@@ -61,7 +60,6 @@ public final class GroupCoordinator {
     /**
      * @param brokerId this broker's
      * @param metadataCache which topics there are
-     * @param assignors computes assignments and matches regular expressions
      * @param memberIds random ids
      * @param metrics gets the values of {@code GroupMetadataManager} and {@code group-coordinator-metrics}
      */
@@ -69,15 +67,14 @@ public final class GroupCoordinator {
             int brokerId,
             KafkaConfig config,
             MetadataCache metadataCache,
-            StoredGroupConfigs groupConfigs,
+            ModernServices modern,
             ShardThreads threads,
-            Executor assignors,
             Supplier<Uuid> memberIds,
             Metrics metrics) {
         this.config = config;
         this.metadataCache = metadataCache;
         this.threads = threads;
-        this.assignors = assignors;
+        this.assignors = modern.assignors();
         ShardSettings<GroupCoordinatorShard> settings = new ShardSettings<>(
                 new GroupLoadReporter(brokerId),
                 Compression.of(CompressionType.forId(config.get(OffsetsConfigs.OFFSETS_TOPIC_COMPRESSION_CODEC))),
@@ -89,11 +86,7 @@ public final class GroupCoordinator {
         this.shards = new CoordinatorShards<>(
                 (partition, epoch, timer) -> {
                     ShardBackground background = new ShardBackground(partition.partition());
-                    ModernPorts ports = new ModernPorts(
-                            metadataCache::image,
-                            (type, groupId) -> ModernSettings.timing(groupConfigs, type, groupId),
-                            ModernSettings.limits(config),
-                            background);
+                    ModernPorts ports = modern.ports(config, metadataCache, background);
                     background.shard = new GroupCoordinatorShard(
                             groupConfig, partition, timer, memberIds, this::topicExists, ports);
                     return background.shard;
@@ -115,13 +108,15 @@ public final class GroupCoordinator {
 
         @Override
         public void execute(Supplier<Consumer<GroupDecision>> work) {
-            assignors.execute(() -> {
-                Consumer<GroupDecision> event = work.get();
-                shards.runAlways(
-                        partition,
-                        current -> current == shard ? decide(event) : CoordinatorResult.nothing(),
-                        error -> LOG.debug("Partition {} does not take the result of its work: {}", partition, error));
-            });
+            assignors.execute(() -> resume(work.get(), () -> {}));
+        }
+
+        @Override
+        public void resume(Consumer<GroupDecision> event, Runnable unloaded) {
+            shards.runAlways(
+                    partition,
+                    current -> current == shard ? decide(event) : CoordinatorResult.answer(unloaded),
+                    error -> unloaded.run());
         }
     }
 

@@ -1,7 +1,5 @@
 package io.barnabas.server.coordinator.share;
 
-import io.barnabas.storage.log.OffsetQuery;
-import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -20,6 +18,8 @@ import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.OffsetQuery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -118,7 +118,11 @@ public final class HighWatermarks implements AutoCloseable {
             }
         };
         try {
-            link.send(new ListOffsetsRequestData().setReplicaId(CONSUMER).setTopics(topics), VERSION, TIMEOUT_MS, handler);
+            link.send(
+                    new ListOffsetsRequestData().setReplicaId(CONSUMER).setTopics(topics),
+                    VERSION,
+                    TIMEOUT_MS,
+                    handler);
         } catch (IllegalStateException tooManyRequests) {
             answered.completeExceptionally(tooManyRequests);
         }

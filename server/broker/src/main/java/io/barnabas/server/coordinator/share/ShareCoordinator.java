@@ -85,11 +85,13 @@ public final class ShareCoordinator {
 
     /** After a failure, the next cleanup tries again. */
     private void prune(TopicPartition partition, long offset) {
-        replicaManager.deleteRecords(partition, offset, FOLLOWERS_TIMEOUT_MS, threads.timers(), (lowWatermark, error) -> {
-            if (error == Errors.POLICY_VIOLATION) {
-                LOG.error("Cannot prune {}. Set cleanup.policy=delete: compaction destroys its state", partition);
-            }
-        });
+        replicaManager.deleteRecords(
+                partition, offset, FOLLOWERS_TIMEOUT_MS, threads.timers(), (lowWatermark, error) -> {
+                    if (error == Errors.POLICY_VIOLATION) {
+                        LOG.error(
+                                "Cannot prune {}. Set cleanup.policy=delete: compaction destroys its state", partition);
+                    }
+                });
     }
 
     /** The partition of {@code __share_group_state} that has the key, as Kafka chooses it. */

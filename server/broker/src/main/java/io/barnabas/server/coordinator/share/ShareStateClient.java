@@ -124,7 +124,14 @@ public final class ShareStateClient implements ShareStateStore {
     @Override
     public CompletableFuture<ShareState> read(ShareKey key, int leaderEpoch) {
         // The answer of another broker has no leader epoch.
-        return call(ShareOperation.read(key, leaderEpoch), state -> new ShareState(state.stateEpoch(), leaderEpoch, state.startOffset(), state.deliveryCompleteCount(), state.batches()));
+        return call(
+                ShareOperation.read(key, leaderEpoch),
+                state -> new ShareState(
+                        state.stateEpoch(),
+                        leaderEpoch,
+                        state.startOffset(),
+                        state.deliveryCompleteCount(),
+                        state.batches()));
     }
 
     @Override
@@ -156,7 +163,9 @@ public final class ShareStateClient implements ShareStateStore {
 
     private void createTopic() {
         if (creating.compareAndSet(false, true)) {
-            CompletableFuture.completedFuture(null).thenCompose(nothing -> topicCreation.get()).whenComplete((nothing, failure) -> creating.set(false));
+            CompletableFuture.completedFuture(null)
+                    .thenCompose(nothing -> topicCreation.get())
+                    .whenComplete((nothing, failure) -> creating.set(false));
         }
     }
 
@@ -239,7 +248,8 @@ public final class ShareStateClient implements ShareStateStore {
         public void accept(ShareOutcome outcome) {
             Errors error = outcome.error();
             if (error == Errors.NONE && operation.kind() == Kind.RESERVE) {
-                operation = ShareOperation.replace(operation.key(), outcome.state().stateEpoch(), newStartOffset);
+                operation =
+                        ShareOperation.replace(operation.key(), outcome.state().stateEpoch(), newStartOffset);
                 attempt();
             } else if (error == Errors.NONE) {
                 openBytes.addAndGet(-bytes);

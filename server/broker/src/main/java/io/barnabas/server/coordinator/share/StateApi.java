@@ -42,8 +42,15 @@ public enum StateApi {
             var request = new InitializeShareGroupStateRequestData().setGroupId(groupId);
             for (ShareOperation operation : operations) {
                 PartitionId id = operation.key().partition();
-                var partition = new InitializeShareGroupStateRequestData.PartitionData().setPartition(id.index()).setStateEpoch(operation.kind() == Kind.ENSURE ? ENSURE_EPOCH : operation.argument().stateEpoch()).setStartOffset(operation.argument().startOffset());
-                request.topics().add(new InitializeStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new InitializeShareGroupStateRequestData.PartitionData()
+                        .setPartition(id.index())
+                        .setStateEpoch(
+                                operation.kind() == Kind.ENSURE
+                                        ? ENSURE_EPOCH
+                                        : operation.argument().stateEpoch())
+                        .setStartOffset(operation.argument().startOffset());
+                request.topics()
+                        .add(new InitializeStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return request;
         }
@@ -55,7 +62,10 @@ public enum StateApi {
             for (var topic : request.topics()) {
                 for (var partition : topic.partitions()) {
                     var key = new ShareKey(request.groupId(), new PartitionId(topic.topicId(), partition.partition()));
-                    operations.add(partition.stateEpoch() == ENSURE_EPOCH ? new ShareOperation(Kind.ENSURE, key) : ShareOperation.replace(key, partition.stateEpoch(), partition.startOffset()));
+                    operations.add(
+                            partition.stateEpoch() == ENSURE_EPOCH
+                                    ? new ShareOperation(Kind.ENSURE, key)
+                                    : ShareOperation.replace(key, partition.stateEpoch(), partition.startOffset()));
                 }
             }
             return operations;
@@ -66,18 +76,24 @@ public enum StateApi {
             var response = new InitializeShareGroupStateResponseData();
             for (int i = 0; i < operations.size(); i++) {
                 PartitionId id = operations.get(i).key().partition();
-                var partition = new InitializeShareGroupStateResponseData.PartitionResult().setPartition(id.index()).setErrorCode(outcomes.get(i).error().code());
-                response.results().add(new InitializeStateResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new InitializeShareGroupStateResponseData.PartitionResult()
+                        .setPartition(id.index())
+                        .setErrorCode(outcomes.get(i).error().code());
+                response.results()
+                        .add(new InitializeStateResult()
+                                .setTopicId(id.topicId())
+                                .setPartitions(List.of(partition)));
             }
             return response;
         }
 
         @Override
         List<ShareOutcome> outcomes(ApiMessage response) {
-            return ((InitializeShareGroupStateResponseData) response).results().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> new ShareOutcome(Errors.forCode(partition.errorCode())))
-                    .toList();
+            return ((InitializeShareGroupStateResponseData) response)
+                    .results().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(partition -> new ShareOutcome(Errors.forCode(partition.errorCode())))
+                            .toList();
         }
     },
     READ(ApiKeys.READ_SHARE_GROUP_STATE, 0) {
@@ -86,8 +102,11 @@ public enum StateApi {
             var request = new ReadShareGroupStateRequestData().setGroupId(groupId);
             for (ShareOperation operation : operations) {
                 PartitionId id = operation.key().partition();
-                var partition = new ReadShareGroupStateRequestData.PartitionData().setPartition(id.index()).setLeaderEpoch(operation.argument().leaderEpoch());
-                request.topics().add(new ReadStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new ReadShareGroupStateRequestData.PartitionData()
+                        .setPartition(id.index())
+                        .setLeaderEpoch(operation.argument().leaderEpoch());
+                request.topics()
+                        .add(new ReadStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return request;
         }
@@ -111,18 +130,26 @@ public enum StateApi {
             for (int i = 0; i < operations.size(); i++) {
                 PartitionId id = operations.get(i).key().partition();
                 ShareState state = outcomes.get(i).state();
-                var partition = new ReadShareGroupStateResponseData.PartitionResult().setPartition(id.index()).setErrorCode(outcomes.get(i).error().code()).setStateEpoch(state.stateEpoch()).setStartOffset(state.startOffset()).setStateBatches(state.batches().stream().map(StateApi::toRead).toList());
-                response.results().add(new ReadStateResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new ReadShareGroupStateResponseData.PartitionResult()
+                        .setPartition(id.index())
+                        .setErrorCode(outcomes.get(i).error().code())
+                        .setStateEpoch(state.stateEpoch())
+                        .setStartOffset(state.startOffset())
+                        .setStateBatches(
+                                state.batches().stream().map(StateApi::toRead).toList());
+                response.results()
+                        .add(new ReadStateResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return response;
         }
 
         @Override
         List<ShareOutcome> outcomes(ApiMessage response) {
-            return ((ReadShareGroupStateResponseData) response).results().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(StateApi::outcomeOf)
-                    .toList();
+            return ((ReadShareGroupStateResponseData) response)
+                    .results().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(StateApi::outcomeOf)
+                            .toList();
         }
     },
     WRITE(ApiKeys.WRITE_SHARE_GROUP_STATE, 1) {
@@ -131,8 +158,16 @@ public enum StateApi {
             var request = new WriteShareGroupStateRequestData().setGroupId(groupId);
             for (ShareOperation operation : operations) {
                 PartitionId id = operation.key().partition();
-                var partition = new WriteShareGroupStateRequestData.PartitionData().setPartition(id.index()).setStateEpoch(operation.argument().stateEpoch()).setLeaderEpoch(operation.argument().leaderEpoch()).setStartOffset(operation.argument().startOffset()).setStateBatches(operation.argument().batches().stream().map(StateApi::toWritten).toList());
-                request.topics().add(new WriteStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new WriteShareGroupStateRequestData.PartitionData()
+                        .setPartition(id.index())
+                        .setStateEpoch(operation.argument().stateEpoch())
+                        .setLeaderEpoch(operation.argument().leaderEpoch())
+                        .setStartOffset(operation.argument().startOffset())
+                        .setStateBatches(operation.argument().batches().stream()
+                                .map(StateApi::toWritten)
+                                .toList());
+                request.topics()
+                        .add(new WriteStateData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return request;
         }
@@ -155,18 +190,22 @@ public enum StateApi {
             var response = new WriteShareGroupStateResponseData();
             for (int i = 0; i < operations.size(); i++) {
                 PartitionId id = operations.get(i).key().partition();
-                var partition = new WriteShareGroupStateResponseData.PartitionResult().setPartition(id.index()).setErrorCode(outcomes.get(i).error().code());
-                response.results().add(new WriteStateResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new WriteShareGroupStateResponseData.PartitionResult()
+                        .setPartition(id.index())
+                        .setErrorCode(outcomes.get(i).error().code());
+                response.results()
+                        .add(new WriteStateResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return response;
         }
 
         @Override
         List<ShareOutcome> outcomes(ApiMessage response) {
-            return ((WriteShareGroupStateResponseData) response).results().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> new ShareOutcome(Errors.forCode(partition.errorCode())))
-                    .toList();
+            return ((WriteShareGroupStateResponseData) response)
+                    .results().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(partition -> new ShareOutcome(Errors.forCode(partition.errorCode())))
+                            .toList();
         }
     },
     SUMMARY(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY, 1) {
@@ -175,8 +214,11 @@ public enum StateApi {
             var request = new ReadShareGroupStateSummaryRequestData().setGroupId(groupId);
             for (ShareOperation operation : operations) {
                 PartitionId id = operation.key().partition();
-                var partition = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(id.index()).setLeaderEpoch(operation.kind() == Kind.RESERVE ? RESERVE_EPOCH : 0);
-                request.topics().add(new ReadStateSummaryData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new ReadShareGroupStateSummaryRequestData.PartitionData()
+                        .setPartition(id.index())
+                        .setLeaderEpoch(operation.kind() == Kind.RESERVE ? RESERVE_EPOCH : 0);
+                request.topics()
+                        .add(new ReadStateSummaryData().setTopicId(id.topicId()).setPartitions(List.of(partition)));
             }
             return request;
         }
@@ -188,7 +230,8 @@ public enum StateApi {
             for (var topic : request.topics()) {
                 for (var partition : topic.partitions()) {
                     var key = new ShareKey(request.groupId(), new PartitionId(topic.topicId(), partition.partition()));
-                    operations.add(new ShareOperation(partition.leaderEpoch() == RESERVE_EPOCH ? Kind.RESERVE : Kind.SUMMARY, key));
+                    operations.add(new ShareOperation(
+                            partition.leaderEpoch() == RESERVE_EPOCH ? Kind.RESERVE : Kind.SUMMARY, key));
                 }
             }
             return operations;
@@ -200,18 +243,35 @@ public enum StateApi {
             for (int i = 0; i < operations.size(); i++) {
                 PartitionId id = operations.get(i).key().partition();
                 ShareState state = outcomes.get(i).state();
-                var partition = new ReadShareGroupStateSummaryResponseData.PartitionResult().setPartition(id.index()).setErrorCode(outcomes.get(i).error().code()).setStateEpoch(state.stateEpoch()).setLeaderEpoch(state.leaderEpoch()).setStartOffset(state.startOffset()).setDeliveryCompleteCount(state.deliveryCompleteCount());
-                response.results().add(new ReadStateSummaryResult().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                var partition = new ReadShareGroupStateSummaryResponseData.PartitionResult()
+                        .setPartition(id.index())
+                        .setErrorCode(outcomes.get(i).error().code())
+                        .setStateEpoch(state.stateEpoch())
+                        .setLeaderEpoch(state.leaderEpoch())
+                        .setStartOffset(state.startOffset())
+                        .setDeliveryCompleteCount(state.deliveryCompleteCount());
+                response.results()
+                        .add(new ReadStateSummaryResult()
+                                .setTopicId(id.topicId())
+                                .setPartitions(List.of(partition)));
             }
             return response;
         }
 
         @Override
         List<ShareOutcome> outcomes(ApiMessage response) {
-            return ((ReadShareGroupStateSummaryResponseData) response).results().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> new ShareOutcome(Errors.forCode(partition.errorCode()), new ShareState(partition.stateEpoch(), partition.leaderEpoch(), partition.startOffset(), partition.deliveryCompleteCount(), List.of())))
-                    .toList();
+            return ((ReadShareGroupStateSummaryResponseData) response)
+                    .results().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(partition -> new ShareOutcome(
+                                    Errors.forCode(partition.errorCode()),
+                                    new ShareState(
+                                            partition.stateEpoch(),
+                                            partition.leaderEpoch(),
+                                            partition.startOffset(),
+                                            partition.deliveryCompleteCount(),
+                                            List.of())))
+                            .toList();
         }
     };
 
@@ -258,23 +318,36 @@ public enum StateApi {
     abstract List<ShareOutcome> outcomes(ApiMessage response);
 
     private static ReadShareGroupStateResponseData.StateBatch toRead(StateBatch batch) {
-        return new ReadShareGroupStateResponseData.StateBatch().setFirstOffset(batch.firstOffset()).setLastOffset(batch.lastOffset()).setDeliveryState(batch.state().id()).setDeliveryCount(batch.deliveryCount());
+        return new ReadShareGroupStateResponseData.StateBatch()
+                .setFirstOffset(batch.firstOffset())
+                .setLastOffset(batch.lastOffset())
+                .setDeliveryState(batch.state().id())
+                .setDeliveryCount(batch.deliveryCount());
     }
 
     private static WriteShareGroupStateRequestData.StateBatch toWritten(StateBatch batch) {
-        return new WriteShareGroupStateRequestData.StateBatch().setFirstOffset(batch.firstOffset()).setLastOffset(batch.lastOffset()).setDeliveryState(batch.state().id()).setDeliveryCount(batch.deliveryCount());
+        return new WriteShareGroupStateRequestData.StateBatch()
+                .setFirstOffset(batch.firstOffset())
+                .setLastOffset(batch.lastOffset())
+                .setDeliveryState(batch.state().id())
+                .setDeliveryCount(batch.deliveryCount());
     }
 
     private static ShareOutcome outcomeOf(ReadShareGroupStateResponseData.PartitionResult partition) {
         List<StateBatch> batches = partition.stateBatches().stream()
-                .map(b -> new StateBatch(b.firstOffset(), b.lastOffset(), DeliveryState.forId(b.deliveryState()), b.deliveryCount()))
+                .map(b -> new StateBatch(
+                        b.firstOffset(), b.lastOffset(), DeliveryState.forId(b.deliveryState()), b.deliveryCount()))
                 .toList();
-        return new ShareOutcome(Errors.forCode(partition.errorCode()), new ShareState(partition.stateEpoch(), 0, partition.startOffset(), StateBatches.countFinal(batches), batches));
+        return new ShareOutcome(
+                Errors.forCode(partition.errorCode()),
+                new ShareState(
+                        partition.stateEpoch(), 0, partition.startOffset(), StateBatches.countFinal(batches), batches));
     }
 
     private static ShareState changeOf(WriteShareGroupStateRequestData.PartitionData partition) {
         List<StateBatch> batches = partition.stateBatches().stream()
-                .map(b -> new StateBatch(b.firstOffset(), b.lastOffset(), DeliveryState.forId(b.deliveryState()), b.deliveryCount()))
+                .map(b -> new StateBatch(
+                        b.firstOffset(), b.lastOffset(), DeliveryState.forId(b.deliveryState()), b.deliveryCount()))
                 .toList();
         return new ShareState(partition.stateEpoch(), partition.leaderEpoch(), partition.startOffset(), 0, batches);
     }

@@ -111,7 +111,9 @@ final class StateQueue {
         Lane lane = waiting.keySet().iterator().next();
         Queue<Attempt> attempts = waiting.remove(lane);
         int batches = 0;
-        while (!attempts.isEmpty() && batch.size() < MAX_OPERATIONS_IN_REQUEST && batches < ShareOperation.MAX_BATCHES) {
+        while (!attempts.isEmpty()
+                && batch.size() < MAX_OPERATIONS_IN_REQUEST
+                && batches < ShareOperation.MAX_BATCHES) {
             Attempt attempt = attempts.remove();
             (attempt.isExpired() ? expired : batch).add(attempt);
             batches += attempt.operation().argument().batches().size();

@@ -1,6 +1,5 @@
 package io.barnabas.server.coordinator.transaction;
 
-import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -16,6 +15,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerLinks;
+import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.TransactionVerifier;
 import java.util.Collection;
@@ -56,7 +56,12 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
             Time time,
             Metrics metrics) {
         this.metadataCache = metadataCache;
-        this.queues = new LinksByBroker<>(links, endPoints, "AddPartitionsToTxnSender-" + brokerId, (coordinator, link) -> new CoordinatorQueue(coordinator, link, protocol, requestTimeoutMs), CoordinatorQueue::close);
+        this.queues = new LinksByBroker<>(
+                links,
+                endPoints,
+                "AddPartitionsToTxnSender-" + brokerId,
+                (coordinator, link) -> new CoordinatorQueue(coordinator, link, protocol, requestTimeoutMs),
+                CoordinatorQueue::close);
         this.time = time;
         this.durations = metrics.histogram(name("VerificationTimeMs"), MILLISECONDS_PER_MICROSECOND);
         this.failures = metrics.meter(name("VerificationFailureRate"), "failures");

@@ -1,6 +1,5 @@
 package io.barnabas.server.handler.discovery;
 
-import io.barnabas.server.handler.NewTopics;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigKey;
@@ -9,6 +8,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
 import io.barnabas.server.handler.AutoTopicCreation;
+import io.barnabas.server.handler.NewTopics;
 import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -56,7 +56,11 @@ public final class CoordinatorTopic {
 
         /** The topic of share groups. */
         public static Kind shareStates(KafkaConfig config) {
-            return new Kind(InternalTopics.SHARE_GROUP_STATE, "share group state topic", "no share group", NewTopics.shareReplicationFactorKey(config));
+            return new Kind(
+                    InternalTopics.SHARE_GROUP_STATE,
+                    "share group state topic",
+                    "no share group",
+                    NewTopics.shareReplicationFactorKey(config));
         }
     }
 

@@ -11,6 +11,8 @@ import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +31,9 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
     public interface GroupIdOf<Q> {
         String groupId(Q request);
     }
+
+    private static final Set<ApiKeys> JOINING =
+            EnumSet.of(ApiKeys.JOIN_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT);
 
     private final ApiKeys apiKey;
     private final short maxVersion;
@@ -113,7 +118,7 @@ public final class GroupHandler<Q extends ApiMessage, R extends ApiMessage> impl
 
     /** The time and client of the request. The address is included only where it is stored. */
     static GroupRequest requestOf(RequestContext context, GroupCoordinator coordinator) {
-        String host = context.apiKey() == ApiKeys.JOIN_GROUP || context.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
+        String host = JOINING.contains(context.apiKey())
                 ? "/" + context.clientAddress().getHostAddress()
                 : "";
         return new GroupRequest(coordinator.nowMs(), context.apiVersion(), context.clientId(), host);

@@ -15,6 +15,7 @@ import io.barnabas.coordination.ConsumerOffsets;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.group.ShareProgress;
 import io.barnabas.server.feature.ClusterFeatures;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
@@ -88,6 +89,18 @@ public final class GroupHandlers {
         return List.of(
                 new ConsumerGroupHeartbeatHandler(coordinator, features, services.metadataCache(), background, time),
                 new ConsumerGroupDescribeHandler(coordinator, features));
+    }
+
+    /** The APIs of share groups that their coordinator serves. */
+    public static List<RequestHandler<?>> ofShareGroups(
+            ApiServices services, GroupCoordinator coordinator, ClusterFeatures features, ShareProgress progress) {
+        MetadataCache metadata = services.metadataCache();
+        return List.of(
+                new ShareGroupHeartbeatHandler(coordinator, features),
+                new ShareGroupDescribeHandler(coordinator, features),
+                new DescribeShareGroupOffsetsHandler(progress, metadata),
+                new AlterShareGroupOffsetsHandler(coordinator, features, metadata),
+                new DeleteShareGroupOffsetsHandler(coordinator, features, metadata));
     }
 
     private static JoinGroupResponseData failedJoin(

@@ -20,11 +20,16 @@ final class GroupPermissions {
      * @throws ApiException GROUP_AUTHORIZATION_FAILED or TOPIC_AUTHORIZATION_FAILED
      */
     static void requireForHeartbeat(RequestContext context, String groupId, List<String> topics) {
-        if (!context.authorize(AclOperation.READ, ResourceType.GROUP, groupId)) {
-            throw new ApiException(Errors.GROUP_AUTHORIZATION_FAILED);
-        }
+        require(context, AclOperation.READ, groupId);
         if (topics != null && !mayDescribe(context, topics)) {
             throw new ApiException(Errors.TOPIC_AUTHORIZATION_FAILED);
+        }
+    }
+
+    /** @throws ApiException GROUP_AUTHORIZATION_FAILED */
+    static void require(RequestContext context, AclOperation operation, String groupId) {
+        if (!context.authorize(operation, ResourceType.GROUP, groupId)) {
+            throw new ApiException(Errors.GROUP_AUTHORIZATION_FAILED);
         }
     }
 

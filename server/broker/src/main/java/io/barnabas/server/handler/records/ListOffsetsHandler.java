@@ -2,7 +2,6 @@ package io.barnabas.server.handler.records;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.server.coordinator.share.HighWatermarks;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -17,6 +16,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.coordinator.share.HighWatermarks;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -71,8 +71,10 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
         // ClusterAction already allows a broker to fetch every partition.
         boolean fromBroker = HighWatermarks.CLIENT_ID.equals(context.clientId())
                 && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
-        Predicate<String> allowed = fromBroker ? topic -> true : Permissions.allowed(
-                context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
+        Predicate<String> allowed = fromBroker
+                ? topic -> true
+                : Permissions.allowed(
+                        context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse topicResponse = new ListOffsetsTopicResponse().setName(topic.name());

@@ -6,15 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordinator.common.PartitionId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,13 +28,13 @@ class AssignorTest {
     private static final Uuid B = new Uuid(0, 2);
 
     private static List<Subscriber> members(
-            int count, SortedMap<Uuid, Integer> topics, List<SortedSet<PartitionId>> current) {
+            int count, SortedMap<Uuid, Integer> topics, List<NavigableSet<PartitionId>> current) {
         return IntStream.range(0, count)
                 .mapToObj(i -> new Subscriber("m" + i, topics, i < current.size() ? current.get(i) : new TreeSet<>()))
                 .toList();
     }
 
-    private static void assertEachPartitionOnce(List<Subscriber> members, List<SortedSet<PartitionId>> result) {
+    private static void assertEachPartitionOnce(List<Subscriber> members, List<NavigableSet<PartitionId>> result) {
         Set<PartitionId> wanted = new TreeSet<>();
         List<PartitionId> given = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
@@ -52,7 +54,7 @@ class AssignorTest {
             SortedMap<Uuid, Integer> topics =
                     new TreeMap<>(Map.of(A, 1 + random.nextInt(20), B, 1 + random.nextInt(20)));
             int count = 1 + random.nextInt(8);
-            List<SortedSet<PartitionId>> before = Stream.<SortedSet<PartitionId>>generate(TreeSet::new)
+            List<NavigableSet<PartitionId>> before = Stream.<NavigableSet<PartitionId>>generate(TreeSet::new)
                     .limit(count)
                     .toList();
             topics.forEach((id, partitions) -> IntStream.range(0, partitions)
@@ -62,7 +64,7 @@ class AssignorTest {
             List<Subscriber> members = members(count, topics, before);
 
             // When
-            List<SortedSet<PartitionId>> after = Assignor.UNIFORM.assign(members);
+            List<NavigableSet<PartitionId>> after = Assignor.UNIFORM.assign(members);
 
             // Then
             assertEachPartitionOnce(members, after);
@@ -85,7 +87,7 @@ class AssignorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Assignor.class)
+    @EnumSource(names = {"UNIFORM", "RANGE"})
     void shouldServeDifferentSubscriptionsAndRepairTargetsThatOverlap(Assignor assignor) {
         Random random = new Random(2);
         for (int round = 0; round < 500; round++) {
@@ -94,7 +96,7 @@ class AssignorTest {
             for (int i = random.nextInt(7); i >= 0; i--) {
                 SortedMap<Uuid, Integer> topics = new TreeMap<>();
                 random.ints(random.nextInt(4), 1, 6).forEach(topic -> topics.put(new Uuid(0, topic), 2 * topic));
-                SortedSet<PartitionId> current = new TreeSet<>();
+                NavigableSet<PartitionId> current = new TreeSet<>();
                 random.ints(5, 0, 12).forEach(p -> current.add(new PartitionId(new Uuid(0, 1 + random.nextInt(5)), p)));
                 members.add(new Subscriber("m" + i, topics, current));
             }
@@ -105,9 +107,30 @@ class AssignorTest {
     }
 
     @Test
+    void shouldSharePartitionsEvenlyWhenThereAreMoreMembers() {
+        List<NavigableSet<PartitionId>> before = List.of();
+        for (int count : new int[] {1, 2, 7, 8, 20, 19, 5, 3}) {
+            // When
+            List<Subscriber> members = members(count, new TreeMap<>(Map.of(A, 2, B, 1)), before);
+            List<NavigableSet<PartitionId>> after = Assignor.SIMPLE.assign(members);
+
+            // Then
+            Map<PartitionId, Long> sharers = after.stream()
+                    .flatMap(Set::stream)
+                    .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+            assertEquals(3, sharers.size());
+            assertTrue(after.stream().noneMatch(Set::isEmpty));
+            assertTrue(Collections.max(sharers.values()) <= (count + 2) / 3, sharers::toString);
+            assertEquals(
+                    after, Assignor.SIMPLE.assign(members(count, members.get(0).topics(), after)));
+            before = after;
+        }
+    }
+
+    @Test
     void shouldGiveAMemberTheSamePartitionsOfAllItsTopics() {
         // When
-        List<SortedSet<PartitionId>> result =
+        List<NavigableSet<PartitionId>> result =
                 Assignor.RANGE.assign(members(2, new TreeMap<>(Map.of(A, 3, B, 3)), List.of()));
 
         // Then

@@ -294,7 +294,7 @@ class ConsumerProtocolTest {
         // Then
         assertEquals(Errors.GROUP_ID_NOT_FOUND, a.step());
         worker.leave();
-        runner.limits = new ModernPorts.Limits(5, List.of(Assignor.UNIFORM), false, false, 600_000);
+        runner.limits = new ModernPorts.Limits(5, 5, List.of(Assignor.UNIFORM), false, false, 600_000);
         runner.waitMs(1);
         runner.crash();
         Classic old = group.new Classic();
@@ -349,7 +349,7 @@ class ConsumerProtocolTest {
             Modern fixed = run.new Modern("static");
             fixed.instanceId = "i";
             List<Client> clients = List.of(first, fixed, run.new Modern("m"), run.new Classic(), run.new Classic());
-            run.runner.limits = new ModernPorts.Limits(100, List.of(Assignor.values()), true, true, 600_000);
+            run.runner.limits = new ModernPorts.Limits(100, 100, List.of(Assignor.UNIFORM), true, true, 600_000);
             run.runner.crash();
             first.step();
             for (int step = 0; step < 150; step++) {

@@ -29,7 +29,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -96,7 +96,7 @@ final class Consumers {
         String id;
         int epoch;
         /** The partitions of t that it consumes. */
-        SortedSet<Integer> owned = new TreeSet<>();
+        NavigableSet<Integer> owned = new TreeSet<>();
 
         abstract Errors step();
 
@@ -217,7 +217,7 @@ final class Consumers {
             }
             runner.run(shard -> shard.syncGroup(from(3), request, response -> {
                 if (!onError(response.errorCode())) {
-                    SortedSet<Integer> next = new TreeSet<>();
+                    NavigableSet<Integer> next = new TreeSet<>();
                     ClassicFormats.assignment(response.assignment())
                             .assignedPartitions()
                             .forEach(topic -> next.addAll(topic.partitions()));

@@ -85,7 +85,7 @@ public final class OffsetsPartition implements OwnedPartition {
                         timer,
                         Uuid::randomUuid,
                         topic -> !absentTopics.contains(topic),
-                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null)),
+                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null)),
                 SERDE,
                 settings,
                 new ShardThreads(time, timers, loader));

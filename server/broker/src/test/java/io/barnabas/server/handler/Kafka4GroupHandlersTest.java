@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
 import io.barnabas.common.message.ConsumerGroupDescribeRequestData;
 import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
 import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
 import io.barnabas.common.message.ConsumerGroupHeartbeatResponseData;
+import io.barnabas.common.message.DeleteShareGroupOffsetsRequestData;
+import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData;
+import io.barnabas.common.message.ShareGroupDescribeRequestData;
+import io.barnabas.common.message.ShareGroupHeartbeatRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -16,6 +22,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.network.SocketServerTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The permissions of the APIs of KIP-848, as Apache Kafka 4.4 requires them. */
-class ConsumerGroupHandlersTest {
+/** The permissions of the APIs of Kafka 4's groups, as Apache Kafka 4.4 requires them. */
+class Kafka4GroupHandlersTest {
     private TestBroker broker;
     private Uuid topicId;
 
@@ -37,6 +44,7 @@ class ConsumerGroupHandlersTest {
         topicId = broker.cluster.create("t", 1);
         broker.cluster.create("hidden", 1);
         broker.cluster.create("__consumer_offsets", 1);
+        broker.cluster.create("__share_group_state", 1);
         SocketServerTest.await(() -> describe("group_All").errorCode() == Errors.GROUP_ID_NOT_FOUND.code());
     }
 
@@ -49,12 +57,12 @@ class ConsumerGroupHandlersTest {
     private ApiMessage ask(String client, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         RequestHandler<ApiMessage> handler = broker.handlers.forId(api.id);
-        FakeContext context = new FakeContext(api, 1)
+        FakeContext context = new FakeContext(api, handler.maxVersion())
                 .authorizedBy(new NamedClient(client))
                 .handledBy(handler, request)
                 .awaited();
         return context.failure instanceof ApiException known
-                ? handler.errorResponse(request, (short) 1, known.error(), known.getMessage())
+                ? handler.errorResponse(request, handler.maxVersion(), known.error(), known.getMessage())
                 : context.response();
     }
 
@@ -109,6 +117,73 @@ class ConsumerGroupHandlersTest {
                 describe("group_Describe").errorCode());
         assertEquals(List.of(), describe("group_Describe").members());
         assertEquals("Stable", describe("group_Describe topic_Describe").groupState());
+    }
+
+    private Errors joinShare(String client, String topic) {
+        return firstError(ask(
+                client,
+                new ShareGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId("m")
+                        .setSubscribedTopicNames(List.of(topic))));
+    }
+
+    private static Errors firstError(ApiMessage response) {
+        List<Errors> errors = new ArrayList<>();
+        response.errorCodes(response.highestSupportedVersion(), code -> errors.add(Errors.forCode((short) code)));
+        return errors.stream().filter(error -> error != Errors.NONE).findFirst().orElse(Errors.NONE);
+    }
+
+    @Test
+    void shouldProtectTheMembersOfShareGroups() {
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, joinShare("group_Describe topic_All", "t"));
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, joinShare("group_Read topic_All", "hidden"));
+        ShareGroupDescribeRequestData describe = new ShareGroupDescribeRequestData().setGroupIds(List.of("g"));
+        SocketServerTest.await(() -> joinShare("group_Read topic_Describe", "t") == Errors.NONE
+                && firstError(ask("group_Describe", describe)) == Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("topic_All", describe)));
+        assertEquals(Errors.NONE, firstError(ask("group_Describe topic_Describe", describe)));
+    }
+
+    @Test
+    void shouldProtectTheOffsetsOfShareGroups() {
+        // Given
+        AlterShareGroupOffsetsRequestData alter = new AlterShareGroupOffsetsRequestData()
+                .setGroupId("g")
+                .setTopics(List.of(new AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic()
+                        .setTopicName("t")
+                        .setPartitions(
+                                List.of(new AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition()
+                                        .setStartOffset(7)))));
+        DeleteShareGroupOffsetsRequestData delete = new DeleteShareGroupOffsetsRequestData()
+                .setGroupId("g")
+                .setTopics(List.of(new DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic()
+                        .setTopicName("t")));
+
+        // Then
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("group_Describe topic_All", alter)));
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(ask("group_Read topic_Describe", alter)));
+        assertEquals(List.of(), startOffsets("group_All topic_All"));
+        assertEquals(Errors.NONE, firstError(ask("group_Read topic_Read", alter)));
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, firstError(ask("group_Read topic_All", delete)));
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, firstError(ask("group_Delete topic_Describe", delete)));
+        assertEquals(List.of(), startOffsets("topic_All"));
+        assertEquals(List.of(), startOffsets("group_All"));
+        assertEquals(List.of(7L), startOffsets("group_Describe topic_Describe"));
+        assertEquals(Errors.NONE, firstError(ask("group_Delete topic_Read", delete)));
+        assertEquals(List.of(), startOffsets("group_All topic_All"));
+    }
+
+    private List<Long> startOffsets(String client) {
+        DescribeShareGroupOffsetsRequestData request = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId("g")
+                        .setTopics(null)));
+        return ((DescribeShareGroupOffsetsResponseData) ask(client, request))
+                .groups().get(0).topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> partition.startOffset())
+                        .toList();
     }
 
     @Test
