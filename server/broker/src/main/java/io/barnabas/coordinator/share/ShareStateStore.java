@@ -10,6 +10,10 @@ import java.util.concurrent.CompletableFuture;
  * when the result is committed. It fails with an {@link ApiException}: a retriable one if the outcome is unknown,
  * GROUP_ID_NOT_FOUND if the key has no state, FENCED_STATE_EPOCH or FENCED_LEADER_EPOCH. A request that was given up can still
  * arrive much later. It then undoes nothing that came after it.
+ *
+ * <p>Other errors need an operator or a fix: UNSUPPORTED_VERSION if the coordinator is Apache's broker,
+ * CLUSTER_AUTHORIZATION_FAILED, INVALID_REQUEST for batches that overlap or are acquired, and MESSAGE_TOO_LARGE for more than
+ * {@link ShareOperation#MAX_BATCHES}.
  */
 public interface ShareStateStore {
     /** Creates the state with {@link ShareState#NOT_STARTED}, unless there is one. Creates the topic, too. */

@@ -309,6 +309,23 @@ class LogManagerTest {
     }
 
     @Test
+    void shouldLeaveTheRetentionOfShareStatesToTheirCoordinator() throws IOException {
+        try (LogManager manager = started()) {
+            // Given
+            UnifiedLog log = manager.getOrCreateLog(new TopicPartition("__share_group_state", 0), Optional.empty());
+            append(log, 3);
+            log.updateHighWatermark(3);
+            manager.updateTopicConfig("__share_group_state", Map.of("retention.bytes", "0"));
+
+            // When
+            manager.cleanupLogs();
+
+            // Then
+            assertEquals(0L, log.logStartOffset());
+        }
+    }
+
+    @Test
     void shouldStartWithDamagedCheckpoints() throws IOException {
         // Given
         LogManager manager = started();
