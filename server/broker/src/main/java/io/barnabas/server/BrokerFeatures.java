@@ -8,6 +8,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
+import io.barnabas.server.config.keys.ShareGroupConfigs;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.group.ModernServices;
 import io.barnabas.server.coordinator.group.ShareProgress;
@@ -28,10 +29,17 @@ import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.group.GroupHandlers;
 import io.barnabas.server.handler.group.ShareStateHandler;
 import io.barnabas.server.handler.security.DelegationTokenHandlers;
+import io.barnabas.server.handler.share.DeliveryRequests;
+import io.barnabas.server.handler.share.ShareAcknowledgeHandler;
+import io.barnabas.server.handler.share.ShareFetchHandler;
 import io.barnabas.server.handler.transaction.TransactionHandlers;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.security.token.DelegationTokens;
+import io.barnabas.server.share.DeliveryMetrics;
+import io.barnabas.server.share.DeliveryServices;
+import io.barnabas.server.share.SharePartitions;
+import io.barnabas.server.share.ShareSessions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -103,6 +111,7 @@ public final class BrokerFeatures {
                 createClusterFeatures(),
                 createGroupConfigs(),
                 createShareStates(endPoints),
+                createShareDelivery(),
                 createGroups(),
                 createConsumerGroups(),
                 createShareGroups(),
@@ -162,6 +171,29 @@ public final class BrokerFeatures {
                     client.close();
                     coordinator.shutdown();
                 });
+    }
+
+    private Feature createShareDelivery() {
+        BrokerExecutors executors = ports.executors();
+        DeliveryMetrics metrics = new DeliveryMetrics(ports.metrics());
+        DeliveryServices delivery = new DeliveryServices(
+                shareStates,
+                groupConfigs,
+                ports.time(),
+                executors.coordinatorTimers(),
+                executors.networkThreads(),
+                metrics);
+        SharePartitions partitions = new SharePartitions(replicaManager, delivery);
+        ShareSessions sessions =
+                new ShareSessions(config.get(ShareGroupConfigs.GROUP_SHARE_MAX_SHARE_SESSIONS), metrics);
+        DeliveryRequests requests =
+                new DeliveryRequests(clusterFeatures, replicaManager, metadataCache, sessions, partitions, delivery);
+        return new Feature(
+                "the delivery to share groups",
+                services -> List.of(
+                        new ShareFetchHandler(requests, config.fetch().fetchMaxBytes()),
+                        new ShareAcknowledgeHandler(requests)),
+                partitions::close);
     }
 
     private Feature createGroups() {
@@ -288,6 +320,14 @@ public final class BrokerFeatures {
 
     public FeatureLevels featureLevels() {
         return clusterFeatures.levels();
+    }
+
+    public ClusterFeatures clusterFeatures() {
+        return clusterFeatures;
+    }
+
+    public StoredGroupConfigs groupConfigs() {
+        return groupConfigs;
     }
 
     public GroupCoordinator groupCoordinator() {

@@ -92,6 +92,9 @@ public interface RequestContext extends AuthorizableRequest {
     /** Whether the client is still connected. A request that waits for a long time checks it now and then. */
     boolean isConnected();
 
+    /** Runs the listener when the connection is closed, also if it is closed already. It is kept until then, and must not block. */
+    void addCloseListener(Runnable listener);
+
     /**
      * Ends the request with a response, which leaves after those of earlier requests of this connection. The message
      * must not be changed afterwards.

@@ -87,6 +87,11 @@ public interface RequestHandler<Q extends ApiMessage> {
      */
     ApiMessage errorResponse(Q request, short version, Errors error, String message);
 
+    /** Whether an {@link #errorResponse} may replace a response that cannot be written. Otherwise the connection is closed. */
+    default boolean mayReplaceResponse() {
+        return true;
+    }
+
     /** {@link #errorResponse} as a function, for handlers that serve several APIs. */
     @FunctionalInterface
     interface ErrorResponse<Q> {

@@ -53,7 +53,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
 
     private final ConnectionServices services;
-    private final Channel channel;
+    final Channel channel;
     private final ListenerEndpoint listener;
     private final int index;
     final long number;

@@ -361,6 +361,11 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     }
 
     @Override
+    public void addCloseListener(Runnable listener) {
+        connection.channel.closeFuture().addListener(closed -> listener.run());
+    }
+
+    @Override
     public void respond(ApiMessage message) {
         end(message, null);
     }
@@ -444,9 +449,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** Replaces the response that could not be written. */
+    /** Replaces the response that could not be written, or removes it if the handler allows no other. */
     void replaceResponse(ApiMessage message) {
-        response = message;
+        response = handler.mayReplaceResponse() ? message : null;
     }
 
     /** Whether the request has been ended. */

@@ -339,6 +339,20 @@ public final class ReplicaManager {
         return partitions.getOrThrow(topic, partition).partition();
     }
 
+    /**
+     * A hosted partition, to read it and to follow its changes.
+     *
+     * @throws ApiException UNKNOWN_TOPIC_ID, or as {@link #partition}
+     */
+    public PartitionWatch watch(Uuid topicId, int partition) {
+        String topic = topicName(topicId);
+        HostedPartition hosted = topic == null ? null : partitions.getOrThrow(topic, partition);
+        if (hosted == null || !hosted.mayBe(topicId)) {
+            throw new ApiException(Errors.UNKNOWN_TOPIC_ID);
+        }
+        return new PartitionWatch(hosted);
+    }
+
     /** The name of a topic by its id; null when this broker does not know it. */
     public String topicName(Uuid topicId) {
         return partitions.topicName(topicId);

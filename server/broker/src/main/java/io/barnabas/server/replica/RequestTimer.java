@@ -17,7 +17,7 @@ public final class RequestTimer {
     }
 
     /** Runs the task on the loop after a delay in milliseconds, unless the returned future is cancelled before. */
-    Future<?> schedule(Executor loop, Runnable task, long delayMs) {
+    public Future<?> schedule(Executor loop, Runnable task, long delayMs) {
         if (loop instanceof ScheduledExecutorService scheduler) {
             return scheduler.schedule(task, delayMs, TimeUnit.MILLISECONDS);
         }

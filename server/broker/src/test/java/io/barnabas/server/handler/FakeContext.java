@@ -270,6 +270,11 @@ public class FakeContext implements RequestContext {
     }
 
     @Override
+    public void addCloseListener(Runnable listener) {
+        // There is no connection that could close.
+    }
+
+    @Override
     public boolean isConnected() {
         return true;
     }

@@ -52,6 +52,8 @@ class PermissionMatrixTest {
             ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
             ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
             ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE,
             ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
             ApiKeys.READ_SHARE_GROUP_STATE,
             ApiKeys.WRITE_SHARE_GROUP_STATE,

@@ -10,6 +10,8 @@ import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.message.ShareFetchRequestData;
+import io.barnabas.common.message.ShareFetchResponseData;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -244,6 +246,25 @@ public class SocketServerTest {
             // Then
             assertTrue(response.brokers().isEmpty());
             assertEquals(null, response.clusterId());
+        }
+    }
+
+    @Test
+    void shouldEndTheConnectionOfAShareFetchWhoseResponseCannotBeWritten() {
+        // Given
+        AtomicBoolean closed = new AtomicBoolean();
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                        .with(ApiKeys.SHARE_FETCH, false, (context, request) -> {
+                            context.addCloseListener(() -> closed.set(true));
+                            context.respond(new ShareFetchResponseData().setResponses(null));
+                        })
+                        .start();
+                TestClient client = broker.connect()) {
+            // When
+            client.send(TestClient.frame(ApiKeys.SHARE_FETCH, (short) 2, 1, new ShareFetchRequestData()));
+            // Then
+            assertTrue(client.isClosedByServer());
+            await(closed::get);
         }
     }
 

@@ -7,6 +7,7 @@ import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.SaslAuthenticateRequestData;
 import io.barnabas.common.message.SaslHandshakeRequestData;
+import io.barnabas.common.message.ShareFetchResponseData;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -208,6 +209,11 @@ final class TestSocketServer implements AutoCloseable {
     private record TestHandler(ApiKeys apiKey, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body)
             implements RequestHandler<ApiMessage> {
         @Override
+        public short minVersion() {
+            return apiKey.oldestVersion();
+        }
+
+        @Override
         public short maxVersion() {
             return apiKey.latestVersion();
         }
@@ -231,8 +237,14 @@ final class TestSocketServer implements AutoCloseable {
                 case METADATA ->
                     new MetadataHandler(null, null, null, null)
                             .errorResponse((MetadataRequestData) request, version, error, message);
+                case SHARE_FETCH -> new ShareFetchResponseData().setErrorCode(error.code());
                 default -> null;
             };
+        }
+
+        @Override
+        public boolean mayReplaceResponse() {
+            return apiKey != ApiKeys.SHARE_FETCH;
         }
     }
 }

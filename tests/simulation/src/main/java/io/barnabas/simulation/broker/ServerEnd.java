@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ public final class ServerEnd implements SimConnection.End {
     private final String listener;
     private final Queue<Frame> waiting = new ArrayDeque<>();
     private final Deque<Context> unanswered = new ArrayDeque<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private Context blocking;
     private boolean beginning;
     /** Until then no request begins, because the client has exceeded a quota. */
@@ -98,7 +100,7 @@ public final class ServerEnd implements SimConnection.End {
     private void begin(Frame frame) {
         RequestHandler<ApiMessage> handler = handlers.forId(frame.apiKey());
         if (handler == null || frame.version() < handler.minVersion() || frame.version() > handler.maxVersion()) {
-            connection.closeByServer();
+            close();
             return;
         }
         ApiMessage request = Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
@@ -127,6 +129,12 @@ public final class ServerEnd implements SimConnection.End {
     @Override
     public void onClosed() {
         waiting.clear();
+        closed.complete(null);
+    }
+
+    private void close() {
+        connection.closeByServer();
+        closed.complete(null);
     }
 
     private void flush() {
@@ -210,7 +218,7 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public void closeConnection(String reason) {
             end(null);
-            connection.closeByServer();
+            close();
         }
 
         @Override
@@ -221,6 +229,11 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public boolean isConnected() {
             return connection.isOpenAtServer();
+        }
+
+        @Override
+        public void addCloseListener(Runnable listener) {
+            closed.thenRunAsync(listener, loop);
         }
 
         @Override

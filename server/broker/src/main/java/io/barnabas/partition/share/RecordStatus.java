@@ -1,0 +1,35 @@
+package io.barnabas.partition.share;
+
+import io.barnabas.coordinator.share.DeliveryState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of one offset.
+ *
+ * @param deliveryCount includes the delivery in progress
+ * @param owner holds the lock; null unless the state is ACQUIRED
+ * @param deadlineMs the end of the lock; {@link Long#MAX_VALUE} without one
+ */
+record RecordStatus(DeliveryState state, int deliveryCount, @Nullable Object owner, long deadlineMs) {
+    static final RecordStatus NEW = unlocked(DeliveryState.AVAILABLE, 0);
+
+    /** An offset that had nothing to deliver. */
+    static final RecordStatus SKIPPED = unlocked(DeliveryState.ARCHIVED, 0);
+
+    static RecordStatus unlocked(DeliveryState state, int deliveryCount) {
+        return new RecordStatus(state, deliveryCount, null, Long.MAX_VALUE);
+    }
+
+    boolean isAvailable() {
+        return state == DeliveryState.AVAILABLE;
+    }
+
+    RecordStatus to(DeliveryState next) {
+        return unlocked(next, deliveryCount);
+    }
+
+    /** The status before the delivery in progress, if there is one. */
+    RecordStatus withoutLock() {
+        return owner == null ? this : unlocked(DeliveryState.AVAILABLE, deliveryCount - 1);
+    }
+}
