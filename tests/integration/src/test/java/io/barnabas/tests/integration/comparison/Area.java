@@ -6,7 +6,7 @@ import java.util.List;
 interface Area {
     String KAFKA_3 = "produce,log,compaction,groups,admin,broker";
     /** The areas that are compared with Apache Kafka 4, in a run of their own. */
-    List<String> KAFKA_4 = List.of("consumer-groups");
+    List<String> KAFKA_4 = List.of("consumer-groups", "share-groups");
 
     String ALL = KAFKA_3 + "," + String.join(",", KAFKA_4);
 
@@ -25,6 +25,7 @@ interface Area {
             case "admin" -> new AdminArea(world);
             case "broker" -> new BrokerArea(world);
             case "consumer-groups" -> Script.area(world, ConsumerGroupScript::new);
+            case "share-groups" -> Script.area(world, ShareGroupScript::new);
             default -> throw new IllegalArgumentException("no area " + name + "; there are " + ALL);
         };
     }

@@ -110,10 +110,14 @@ abstract class Script {
 
     /** Sends a request, and notes the error codes of its response. */
     <T extends ApiMessage> T check(String what, ApiMessage request, int version, T response) {
-        List<Errors> errors = new ArrayList<>();
-        ask(request, version, response).errorCodes((short) version, code -> errors.add(Errors.forCode((short) code)));
-        note(what, errors);
+        noteErrors(what, ask(request, version, response));
         return response;
+    }
+
+    void noteErrors(String what, ApiMessage response) {
+        List<Errors> errors = new ArrayList<>();
+        response.errorCodes(response.highestSupportedVersion(), code -> errors.add(Errors.forCode((short) code)));
+        note(what, errors);
     }
 
     /** Notes all fields of a message, with sorted lists. Its error texts must have been removed. */

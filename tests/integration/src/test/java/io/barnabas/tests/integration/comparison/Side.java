@@ -26,6 +26,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** One of the two brokers. It maps the names that steps use to the ids in this broker. */
 final class Side implements AutoCloseable {
+    /** How often a share group delivers a record. */
+    static final int DELIVERY_LIMIT = 3;
+
     private static final int EARLIEST = -2;
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Responses that are retried, as clients do: a loading or busy coordinator, or a topic that is being deleted. */
@@ -45,7 +48,16 @@ final class Side implements AutoCloseable {
         // Members send heartbeats only in steps, so nothing may expire.
         "group.consumer.session.timeout.ms=3600000",
         "group.consumer.max.session.timeout.ms=3600000",
-        "group.consumer.assignment.interval.ms=0"
+        "group.consumer.assignment.interval.ms=0",
+        "group.share.session.timeout.ms=3600000",
+        "group.share.max.session.timeout.ms=3600000",
+        // A group lives for some seconds.
+        "group.share.record.lock.duration.ms=60000",
+        "group.share.assignment.interval.ms=0",
+        "group.share.delivery.count.limit=" + DELIVERY_LIMIT,
+        "share.coordinator.state.topic.num.partitions=1",
+        "share.coordinator.state.topic.replication.factor=1",
+        "share.coordinator.state.topic.min.isr=1"
     };
 
     private final BrokerOfProduct broker;
@@ -143,6 +155,11 @@ final class Side implements AutoCloseable {
     /** Returns the connection with this name. The name is also its client id. */
     WireClient connection(String name) {
         return connections.computeIfAbsent(name, missing -> new WireClient(broker.port(), missing));
+    }
+
+    void disconnect(String name) {
+        connection(name).close();
+        connections.remove(name);
     }
 
     /** Returns the topic id that the broker reports in its metadata. */
