@@ -12,6 +12,8 @@ import time
 from pathlib import Path
 
 REPO = Path(__file__).resolve().parents[2]
+RELEASE = "3.9.2"
+KRAFT_RELEASE = "4.4.0"
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 
 # What Apache's own bin/*.sh pass to the JVM (read off its transcripts): its shipped settings.
@@ -238,9 +240,24 @@ class Apache(Product):
         return [*self.java([heap], "tools-log4j.properties"), main_class]
 
 
-def fetch_apache():
+class ApacheKRaft(Apache):
+    """One node that is broker and controller. Its CPU time includes the controller's, but ours does not include ZooKeeper's."""
+
+    def write_properties(self, zookeeper, chroot=None, extra=""):
+        controller = f"127.0.0.1:{free_port()}"
+        super().write_properties(zookeeper, chroot, (
+            f"node.id=0\nprocess.roles=broker,controller\nlisteners=PLAINTEXT://{self.bootstrap},CONTROLLER://{controller}\n"
+            f"controller.listener.names=CONTROLLER\ncontroller.quorum.voters=0@{controller}\n"
+            f"share.coordinator.state.topic.replication.factor=1\nshare.coordinator.state.topic.min.isr=1\n{extra}"))
+        done = subprocess.run([*self.tool("kafka.tools.StorageTool"), "format", "--cluster-id", "bench", "--config",
+                               self.work / "server.properties"], capture_output=True, text=True, timeout=120)
+        if done.returncode != 0:
+            raise RuntimeError(f"the folder of {self.name} could not be formatted: {done.stderr[-400:]}")
+
+
+def fetch_apache(release=RELEASE):
     """Apache's jars from Maven Central, once."""
-    home = REPO / "tests/apache-kafka"
+    home = REPO / "tests/apache-kafka" / ("" if release == RELEASE else release)
     libs = home / "target/libs"
     if not libs.is_dir():
         print("fetching Apache Kafka's jars from Maven Central (once)", flush=True)
