@@ -15,6 +15,9 @@ import java.util.List;
 record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types) {
     private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
 
+    /** More than can be in flight in a partition. A byte of the request can become an object. */
+    private static final int MAX_RANGES = 50_000;
+
     /**
      * Checks the batches of one partition, and splits them where the type changes.
      *
@@ -48,6 +51,9 @@ record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types)
                 long to = isLast ? lastOffset + 1 : firstOffset + i + 1;
                 parsed.add(new Acknowledgement(from, to, typeOf(type, mayRenew)));
                 from = to;
+                if (parsed.size() > MAX_RANGES) {
+                    throw invalid("There are more acknowledgements than records can be in flight.");
+                }
             }
         }
     }
