@@ -1,6 +1,8 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
+import io.barnabas.clients.Negotiation;
+import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -11,12 +13,17 @@ import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
  * Checks whether each broker is reachable at its advertised address. Clients use the bootstrap server only once, and these
- * addresses after that.
+ * addresses after that. It also warns of a broker that lacks a feature that the cluster has enabled.
  */
 final class AdvertisedStep implements Step {
     /** With this number of unreachable brokers, another one adds no information but costs a timeout. */
@@ -31,11 +38,11 @@ final class AdvertisedStep implements Step {
     public Finding examine(Examination examination) {
         List<String> reached = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        String clusterId = examination.metadata().clusterId();
+        Map<Integer, ApiVersionsResponseData> versions = new TreeMap<>();
         for (MetadataResponseBroker broker : examination.metadata().brokers()) {
             Server advertised = new Server(broker.host(), broker.port());
             String name = "broker " + broker.nodeId() + " at " + advertised;
-            String failure = failureOf(examination, advertised, clusterId);
+            String failure = failureOf(examination, advertised, answer -> versions.put(broker.nodeId(), answer));
             if (failure == null) {
                 reached.add(name);
             } else {
@@ -46,7 +53,7 @@ final class AdvertisedStep implements Step {
             }
         }
         if (failures.isEmpty()) {
-            return Finding.ok("reached " + String.join(", ", reached));
+            return withFeatures("reached " + String.join(", ", reached), versions);
         }
         return Finding.fail(
                 String.join("; ", failures),
@@ -55,14 +62,38 @@ final class AdvertisedStep implements Step {
                         + " can reach, and restart it; or start that broker if it is down.");
     }
 
+    /** Only Barnabas brokers report the features of Kafka 4's groups, so the answers of all brokers are needed. */
+    private static Finding withFeatures(String text, Map<Integer, ApiVersionsResponseData> versions) {
+        List<String> lacking = new ArrayList<>();
+        versions.forEach((id, own) -> {
+            Set<String> missing = new TreeSet<>();
+            versions.values().forEach(any -> any.finalizedFeatures().forEach(on -> missing.add(on.name())));
+            own.supportedFeatures().forEach(supported -> missing.remove(supported.name()));
+            if (!missing.isEmpty()) {
+                lacking.add("broker " + id + " lacks " + String.join(", ", missing));
+            }
+        });
+        return lacking.isEmpty()
+                ? Finding.ok(text)
+                : Finding.warn(
+                        text + ", but " + String.join("; ", lacking),
+                        "These features are on. Their groups stop when they need that broker. Replace it with"
+                                + " Barnabas, or disable them as docs/mixed-clusters.md describes.");
+    }
+
     /** Returns why the broker is unusable at this address, as text that follows its name in a message. Null if it is usable. */
-    private static String failureOf(Examination examination, Server server, String clusterId) {
+    private static String failureOf(
+            Examination examination, Server server, Consumer<ApiVersionsResponseData> versions) {
         try (DirectConnection connection = examination.connect(server, server.resolve())) {
             MetadataRequestData noTopics = new MetadataRequestData().setAllowAutoTopicCreation(false);
             String found = connection
                     .ask(ApiKeys.METADATA, noTopics, new MetadataResponseData())
                     .clusterId();
-            return Objects.equals(found, clusterId)
+            versions.accept(connection.ask(
+                    ApiKeys.API_VERSIONS,
+                    Negotiation.request(ApiKeys.API_VERSIONS.latestVersion()),
+                    new ApiVersionsResponseData()));
+            return Objects.equals(found, examination.metadata().clusterId())
                     ? null
                     : "belongs to another cluster, " + found + ": two brokers share one address";
         } catch (UnknownHostException e) {
