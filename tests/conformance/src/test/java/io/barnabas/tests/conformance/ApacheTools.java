@@ -34,8 +34,8 @@ final class ApacheTools {
 
     private static final String VERSIONS = "kafka-broker-api-versions";
 
-    /** The lines of Kafka 4's APIs, by their keys. Apache's broker does not serve them. */
-    private static final Pattern KAFKA_4_APIS = Pattern.compile("\t\\w+\\((74)\\): .*");
+    /** The lines of Kafka 4's APIs, by their keys. Apache's broker does not serve them, or only a draft. */
+    private static final Pattern KAFKA_4_APIS = Pattern.compile("\t\\w+\\((68|69|74|7[6-9]|8[3-7]|9[0-2])\\): .*");
 
     private ApacheTools() {}
 

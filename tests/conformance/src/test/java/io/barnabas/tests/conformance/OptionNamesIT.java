@@ -32,6 +32,7 @@ class OptionNamesIT {
     /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */
     private static final Map<String, List<String>> ADDED = Map.of(
             "kafka-acls.sh", List.of("--explain="),
+            "kafka-configs.sh", List.of("--group="),
             "kafka-e2e-latency.sh", List.of("--help"));
 
     /** Apache ignores the optional argument of this option. Ours is a flag, and a word after it is ignored too. */

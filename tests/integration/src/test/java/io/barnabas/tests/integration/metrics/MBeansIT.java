@@ -94,7 +94,10 @@ class MBeansIT {
                     "type=ControllerMutation,client-id=",
                     "type=Produce,client-id=producer-",
                     "type=Request,client-id="),
-            new Omission("Clients get no answer for the protocol of KIP-848.", "request=ConsumerGroupDescribe"),
+            new Omission(
+                    "Asked for a classic group, Apache refuses the API of KIP-848, and we find no such consumer group.",
+                    "request=ConsumerGroupDescribe,error=UNSUPPORTED_VERSION is missing",
+                    "request=ConsumerGroupDescribe,error=GROUP_ID_NOT_FOUND is additional"),
             new Omission(
                     "Apache has these from the first time-out on.",
                     "type=DelayedDeleteRecordsMetrics,name=ExpiresPerSec is additional",
