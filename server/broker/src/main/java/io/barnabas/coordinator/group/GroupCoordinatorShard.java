@@ -41,6 +41,7 @@ import io.barnabas.coordinator.group.common.GroupTimers;
 import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.MemberCommits;
+import io.barnabas.coordinator.group.modern.Member;
 import io.barnabas.coordinator.group.modern.ModernGroup;
 import io.barnabas.coordinator.group.modern.ModernParts;
 import io.barnabas.coordinator.group.modern.ModernPorts;
@@ -261,6 +262,18 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
                 request,
                 connection,
                 () -> OffsetCommits.rewinds(request, stored.offsets().of(request.groupId())));
+    }
+
+    /**
+     * Notes the connection of a heartbeat of one of Kafka 4's groups.
+     *
+     * @param connection higher for a connection that was accepted later
+     * @return false if the member has sent a heartbeat on a newer one
+     */
+    public boolean admitHeartbeat(String groupId, String memberId, long connection) {
+        ModernGroup group = groups.modern(groupId);
+        Member member = group == null ? null : group.member(memberId);
+        return member == null || member.admitHeartbeat(connection);
     }
 
     /** OffsetCommit, versions 1 to 9. */

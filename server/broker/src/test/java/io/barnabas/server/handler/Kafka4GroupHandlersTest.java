@@ -1,6 +1,8 @@
 package io.barnabas.server.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Uuid;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The permissions of the APIs of Kafka 4's groups, as Apache Kafka 4.4 requires them. */
+/** The handlers of Kafka 4's groups. Their permissions are those of Apache Kafka 4.4. */
 class Kafka4GroupHandlersTest {
     private TestBroker broker;
     private Uuid topicId;
@@ -67,15 +69,24 @@ class Kafka4GroupHandlersTest {
     }
 
     private ConsumerGroupHeartbeatResponseData join(String client, List<String> topics, String regex) {
-        return (ConsumerGroupHeartbeatResponseData) ask(
-                client,
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setRebalanceTimeoutMs(1_000)
-                        .setSubscribedTopicNames(topics)
-                        .setSubscribedTopicRegex(regex)
-                        .setTopicPartitions(List.of()));
+        return (ConsumerGroupHeartbeatResponseData) ask(client, joinRequest(topics, regex));
+    }
+
+    private static ConsumerGroupHeartbeatRequestData joinRequest(List<String> topics, String regex) {
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("g")
+                .setMemberId("m")
+                .setRebalanceTimeoutMs(1_000)
+                .setSubscribedTopicNames(topics)
+                .setSubscribedTopicRegex(regex)
+                .setTopicPartitions(List.of());
+    }
+
+    private FakeContext sendOn(long connection, ApiMessage heartbeat) {
+        FakeContext context = new FakeContext(ApiKeys.forId(heartbeat.apiKey()), 1);
+        context.connectionNumber = connection;
+        return context.handledBy(broker.handlers.forId(heartbeat.apiKey()), heartbeat)
+                .awaited();
     }
 
     private ConsumerGroupDescribeResponseData.DescribedGroup describe(String client) {
@@ -184,6 +195,31 @@ class Kafka4GroupHandlersTest {
                         .flatMap(topic -> topic.partitions().stream())
                         .map(partition -> partition.startOffset())
                         .toList();
+    }
+
+    @Test
+    void shouldDropAHeartbeatThatArrivesOnAnAbandonedConnection() {
+        // Given
+        assertNull(sendOn(2, joinRequest(List.of("t"), null)).closeReason);
+
+        // When
+        FakeContext late = sendOn(1, joinRequest(List.of("hidden"), null));
+
+        // Then
+        assertNotNull(late.closeReason);
+        assertEquals(
+                List.of("t"), describe("group_All topic_All").members().get(0).subscribedTopicNames());
+        assertNull(sendOn(3, joinRequest(List.of("hidden"), null)).closeReason);
+    }
+
+    @Test
+    void shouldDropALateHeartbeatOfAShareGroupToo() {
+        ShareGroupHeartbeatRequestData join = new ShareGroupHeartbeatRequestData()
+                .setGroupId("g")
+                .setMemberId("m")
+                .setSubscribedTopicNames(List.of("t"));
+        assertNull(sendOn(2, join).closeReason);
+        assertNotNull(sendOn(1, join).closeReason);
     }
 
     @Test

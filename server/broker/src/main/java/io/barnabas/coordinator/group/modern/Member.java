@@ -11,8 +11,9 @@ public final class Member {
     NavigableSet<PartitionId> target = Collections.emptyNavigableSet();
     Progress progress = Progress.NONE;
 
-    // These two are not persisted.
+    // These are not persisted.
     private long commitConnection;
+    private long heartbeatConnection;
     private boolean askedToRejoin;
 
     Member(String id) {
@@ -51,6 +52,12 @@ public final class Member {
 
     public void setCommitConnection(long number) {
         commitConnection = number;
+    }
+
+    /** Notes the number of a heartbeat's connection. Returns false if an earlier heartbeat came on a newer one. */
+    public boolean admitHeartbeat(long connection) {
+        heartbeatConnection = Math.max(heartbeatConnection, connection);
+        return heartbeatConnection == connection;
     }
 
     /** Sets whether a classic member has been told to send JoinGroup. Returns whether that is a change. */

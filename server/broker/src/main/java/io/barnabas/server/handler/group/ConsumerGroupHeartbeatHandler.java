@@ -90,7 +90,9 @@ final class ConsumerGroupHeartbeatHandler implements RequestHandler<ConsumerGrou
         };
         coordinator.decide(
                 request.groupId(),
-                (shard, decision) -> shard.consumers().heartbeat(decision, from, request, reply),
+                (shard, decision) -> LateHeartbeats.unlessLate(
+                        shard, context, request.groupId(), request.memberId(), reply, answer -> shard.consumers()
+                                .heartbeat(decision, from, request, answer)),
                 error -> reply.accept(HeartbeatOutcome.failed(error, null)));
     }
 

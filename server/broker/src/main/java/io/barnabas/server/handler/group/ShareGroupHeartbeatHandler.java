@@ -1,6 +1,7 @@
 package io.barnabas.server.handler.group;
 
 import io.barnabas.common.message.ShareGroupHeartbeatRequestData;
+import io.barnabas.common.message.ShareGroupHeartbeatResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
@@ -37,7 +38,13 @@ record ShareGroupHeartbeatHandler(GroupCoordinator coordinator, ClusterFeatures 
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
         coordinator.decide(
                 request.groupId(),
-                (shard, decision) -> shard.shares().heartbeat(decision, from, request, context::respond),
+                (shard, decision) -> LateHeartbeats.<ShareGroupHeartbeatResponseData>unlessLate(
+                        shard,
+                        context,
+                        request.groupId(),
+                        request.memberId(),
+                        context::respond,
+                        answer -> shard.shares().heartbeat(decision, from, request, answer)),
                 error -> context.respond(ShareProtocol.failed(error, null)));
     }
 
