@@ -6,11 +6,13 @@ import io.barnabas.simulation.client.SimApplication;
 import io.barnabas.simulation.client.SimAudience;
 import io.barnabas.simulation.client.SimConsumer;
 import io.barnabas.simulation.client.SimProducer;
+import io.barnabas.simulation.client.Supervisor;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /** The clients of a scenario. */
 final class Cast {
@@ -25,6 +27,8 @@ final class Cast {
     private final List<SimConsumer> consumers = new ArrayList<>();
     private final List<SimApplication> transfers = new ArrayList<>();
     private final List<SimApplication> processors = new ArrayList<>();
+    private final List<Supervisor<?>> members = new ArrayList<>();
+    private ConsumerCast consumerCast;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
     private SimAudience audience;
@@ -66,6 +70,12 @@ final class Cast {
                 cluster.witnesses()));
     }
 
+    /** Adds consumers of KIP-848, some of them to the group of the classic ones. */
+    void addMembers() {
+        consumerCast = new ConsumerCast(cluster, nodes, READERS, plain);
+        members.addAll(consumerCast.supervisors());
+    }
+
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
     void addTransactions(List<TopicPartition> newInputs, List<TopicPartition> outputs, List<TopicPartition> table) {
         inputs = newInputs;
@@ -84,6 +94,7 @@ final class Cast {
     void start(boolean calm) {
         producers.forEach(SimProducer::start);
         consumers.forEach(SimConsumer::start);
+        members.forEach(member -> member.start(!calm));
         transfers.forEach(application -> application.start(!calm));
         processors.forEach(application -> application.start(!calm));
         if (audience != null) {
@@ -93,6 +104,7 @@ final class Cast {
 
     /** From now on no client is killed or stopped. */
     void calm() {
+        members.forEach(Supervisor::calm);
         transfers.forEach(SimApplication::calm);
         processors.forEach(SimApplication::calm);
     }
@@ -111,16 +123,28 @@ final class Cast {
         if (!consumers.isEmpty()) {
             for (TopicPartition partition : plain) {
                 long end = histories.committedEnd(partition);
-                if (end >= 0 && consumers.stream().noneMatch(c -> c.position(partition) >= end)) {
+                if (end >= 0 && !isRead(partition, end)) {
                     missing.add(partition + " is not read to " + end);
                 }
             }
+        }
+        if (members.stream().anyMatch(Supervisor::isRestarting)) {
+            missing.add("a member has not started again");
+        }
+        if (consumerCast != null && !histories.areInternalTopicsForgiven()) {
+            missing.addAll(consumerCast.missing(
+                    consumers.stream().map(SimConsumer::name).toList()));
         }
         // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());
         }
         return missing;
+    }
+
+    private boolean isRead(TopicPartition partition, long end) {
+        return consumers.stream().anyMatch(c -> c.position(partition) >= end)
+                || consumerCast != null && consumerCast.hasVisitorRead(partition, end);
     }
 
     private List<String> missingTransactions() {
@@ -155,6 +179,9 @@ final class Cast {
 
     /** Describes the state of each consumer, for failure messages. */
     List<String> states() {
-        return consumers.stream().map(SimConsumer::state).toList();
+        return Stream.concat(
+                        consumers.stream().map(SimConsumer::state),
+                        members.stream().flatMap(Supervisor::alive).map(Object::toString))
+                .toList();
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
  * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
  * arrives after its retry or after the end of its transaction. Chance alone would almost never choose the worst moment,
  * so a late request arrives together with the next transaction marker, at a broker that is busy for a while.
+ * A heartbeat of KIP-848 can be late too, and then arrives after later ones of its member.
  */
 final class LateRequests {
     private static final int STALLS_ONE_IN = 40;
@@ -49,7 +50,7 @@ final class LateRequests {
                     resume(late);
                 }
             }
-        } else if (frame.apiKey() == ApiKeys.PRODUCE.id && !stalled.contains(connection) && stalls(frame)) {
+        } else if (!stalled.contains(connection) && stalls(frame)) {
             queue.note("the " + connection + " stalls");
             stalled.add(connection);
             connection.stall();
@@ -59,6 +60,10 @@ final class LateRequests {
 
     /** Prefers a batch that can find its transaction open already. */
     private boolean stalls(Frame frame) {
+        if (frame.apiKey() != ApiKeys.PRODUCE.id) {
+            return frame.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT.id
+                    && queue.random().nextInt(STALLS_ONE_IN) == 0;
+        }
         var request = (ProduceRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         var records = (MemoryRecords)
                 request.topicData().get(0).partitionData().get(0).records();

@@ -7,7 +7,9 @@ import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** One simulation run. The seed determines the cluster size, the topics, the clients and the faults. */
@@ -28,6 +30,7 @@ public final class Scenario {
     private final Hooks hooks;
     private final boolean calm;
     private final boolean transactional;
+    private final boolean hasMembers;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -36,9 +39,18 @@ public final class Scenario {
         this.hooks = hooks;
         this.calm = calm;
         this.transactional = Math.floorMod(seed, 2L) == 0;
+        Map<String, String> settings = new TreeMap<>(hooks.settings());
+        // Kafka 4's groups are off with the old protocols.
+        this.hasMembers = Math.floorMod(seed, 4L) == 3 && !settings.containsKey("inter.broker.protocol.version");
+        if (hasMembers) {
+            // The conversion of a group is one batch, which does not fit into the smallest segments.
+            settings.putIfAbsent("log.segment.bytes", Integer.toString(2_048 << Math.floorMod(seed, 3)));
+            // A replica that is away for longer misses tombstones, and would load members that have left.
+            settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
+        }
         // Derive the size from the seed, because the cluster's random generator does not exist yet.
         int size = 3 + (int) Math.floorMod(seed, 5L) / 3 + (Math.floorMod(seed, 7L) == 0 ? 1 : 0);
-        this.cluster = new SimulatedCluster(seed, size, hooks.settings(), hooks);
+        this.cluster = new SimulatedCluster(seed, size, settings, hooks);
         this.queue = cluster.queue();
         this.random = queue.random();
         cluster.brokers().forEach(broker -> ids.add(broker.id()));
@@ -73,9 +85,10 @@ public final class Scenario {
             cast.calm();
             cluster.run(500);
             cast.stop();
-            Liveness liveness = new Liveness(cluster, cast);
-            if (!cluster.runUntil(liveness::isReached, RECOVERY_LIMIT_MS)) {
-                throw liveness.violation();
+            recover();
+            if (hasMembers) {
+                topic(ConsumerCast.LATE_TOPIC, 1);
+                recover();
             }
             cast.audit();
             queue.note("everything is well again");
@@ -92,6 +105,13 @@ public final class Scenario {
                 cluster.transactions().committed(),
                 cluster.zooKeeper().server().requests(),
                 cluster.histories().forgiven());
+    }
+
+    private void recover() {
+        Liveness liveness = new Liveness(cluster, cast);
+        if (!cluster.runUntil(liveness::isReached, RECOVERY_LIMIT_MS)) {
+            throw liveness.violation();
+        }
     }
 
     private void begin() {
@@ -144,6 +164,9 @@ public final class Scenario {
             cast.addProducer(plain.subList(1, 3));
             cast.addConsumer();
             cast.addConsumer();
+        }
+        if (hasMembers) {
+            cast.addMembers();
         }
         cast.start(calm);
     }

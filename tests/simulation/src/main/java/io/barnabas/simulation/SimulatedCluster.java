@@ -60,6 +60,11 @@ public final class SimulatedCluster {
         settings.put("transaction.state.log.min.isr", "2");
         settings.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000");
         settings.put("group.min.session.timeout.ms", "1000");
+        settings.put("group.consumer.min.session.timeout.ms", "1000");
+        settings.put("group.consumer.session.timeout.ms", "4000");
+        settings.put("group.consumer.min.heartbeat.interval.ms", "100");
+        settings.put("group.consumer.heartbeat.interval.ms", "500");
+        settings.put("group.consumer.assignment.interval.ms", "200");
         settings.put("auto.create.topics.enable", "false");
         settings.put("zookeeper.session.timeout.ms", Integer.toString(SimZooKeeper.SESSION_TIMEOUT_MS));
         settings.put("replica.lag.time.max.ms", "4000");

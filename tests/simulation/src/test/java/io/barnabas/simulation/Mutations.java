@@ -2,12 +2,15 @@ package io.barnabas.simulation;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
@@ -20,6 +23,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Helpers for tests that violate invariants on purpose. */
@@ -35,8 +39,13 @@ final class Mutations {
 
     /** @param first a seed that has violated it before. Most seeds do not, and take long */
     static void expect(String invariant, Hooks hooks, long first) {
+        expect(invariant, hooks, first, 1);
+    }
+
+    /** @param step the distance between the seeds that have the clients in question */
+    static void expect(String invariant, Hooks hooks, long first, int step) {
         Map<String, Integer> others = new TreeMap<>();
-        for (long seed = first; seed < first + SEEDS; seed++) {
+        for (long seed = first; seed < first + (long) SEEDS * step; seed += step) {
             try {
                 new Scenario(seed, hooks, false).play();
                 others.merge("nothing", 1, Integer::sum);
@@ -48,6 +57,16 @@ final class Mutations {
             }
         }
         fail(invariant + " was not seen to fail in " + SEEDS + " seeds, but " + others);
+    }
+
+    /** Changes the requests of an API before the brokers handle them. */
+    static Hooks handler(ApiKeys api, Consumer<ApiMessage> tamper) {
+        return new Hooks() {
+            @Override
+            public RequestHandlers handlers(int brokerId, RequestHandlers handlers) {
+                return BrokenHandler.in(handlers, api, tamper);
+            }
+        };
     }
 
     /** Breaks the logs of a topic, of all topics for an empty name. */

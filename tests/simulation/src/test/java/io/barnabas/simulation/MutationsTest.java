@@ -1,5 +1,7 @@
 package io.barnabas.simulation;
 
+import static io.barnabas.simulation.Mutations.handler;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -7,7 +9,6 @@ import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
@@ -17,9 +18,9 @@ import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
-import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
+import io.barnabas.simulation.client.ConsumerFormats;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
@@ -30,10 +31,8 @@ import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.LogDefects;
 import io.barnabas.storage.log.PartitionLog;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -48,15 +47,6 @@ class MutationsTest {
 
     private static Hooks log(Function<WatchedLog, PartitionLog> broken) {
         return Mutations.log("", broken);
-    }
-
-    private static Hooks handler(ApiKeys api, Consumer<ApiMessage> tamper) {
-        return new Hooks() {
-            @Override
-            public RequestHandlers handlers(int brokerId, RequestHandlers handlers) {
-                return BrokenHandler.in(handlers, api, tamper);
-            }
-        };
     }
 
     private static Hooks store(UnaryOperator<MetadataStore> broken) {
@@ -292,10 +282,10 @@ class MutationsTest {
 
     @Test
     void shouldNoticeAPartitionWithTwoOwners() {
-        byte[] everything = "0,1,2".getBytes(StandardCharsets.US_ASCII);
+        byte[] same = ConsumerFormats.assignment(List.of(new TopicPartition("orders", 0)));
         expect("OneOwnerPerGeneration", handler(ApiKeys.SYNC_GROUP, request -> ((SyncGroupRequestData) request)
                 .assignments()
-                .forEach(assignment -> assignment.setAssignment(everything))));
+                .forEach(assignment -> assignment.setAssignment(same))));
     }
 
     @Test

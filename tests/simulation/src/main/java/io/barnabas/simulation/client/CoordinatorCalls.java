@@ -28,16 +28,25 @@ final class CoordinatorCalls {
         coordinator = -1;
     }
 
+    /** The broker that is taken for the coordinator, or -1. */
+    int coordinator() {
+        return coordinator;
+    }
+
     /** Sends the request and retries until a coordinator responds. */
     <T extends ApiMessage> void call(ApiMessage request, int version, Consumer<T> then) {
-        Runnable again = () -> client.later(BACKOFF_MS, () -> call(request, version, then));
+        callOnce(request, version, then, () -> client.later(BACKOFF_MS, () -> call(request, version, then)));
+    }
+
+    /** Sends the request at most once. Exactly one of the two callbacks is called. */
+    <T extends ApiMessage> void callOnce(ApiMessage request, int version, Consumer<T> then, Runnable failed) {
         if (coordinator < 0) {
-            find(again, () -> call(request, version, then));
+            find(failed, () -> callOnce(request, version, then, failed));
             return;
         }
         client.<T>send(coordinator, request, version, then, () -> {
             coordinator = -1;
-            again.run();
+            failed.run();
         });
     }
 

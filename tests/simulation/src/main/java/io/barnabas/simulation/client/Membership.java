@@ -9,18 +9,12 @@ import io.barnabas.common.message.JoinGroupRequestData;
 import io.barnabas.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import io.barnabas.common.message.JoinGroupResponseData;
 import io.barnabas.common.message.JoinGroupResponseData.JoinGroupResponseMember;
-import io.barnabas.common.message.OffsetFetchRequestData;
-import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
-import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
-import io.barnabas.common.message.OffsetFetchResponseData;
 import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.simulation.client.OffsetRequests.Sender;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -50,6 +44,7 @@ final class Membership {
     private final Member member;
     private final List<TopicPartition> all;
     private final Witness witness;
+    private final OffsetRequests offsets;
     private final int timeoutMs;
     private int coordinator = -1;
     private String memberId = "";
@@ -68,13 +63,14 @@ final class Membership {
         this.all = all;
         this.timeoutMs = timeoutMs;
         this.witness = witness;
+        this.offsets = new OffsetRequests(client, group, witness);
         this.member = member;
     }
 
     /** Joins or rejoins. */
     void start() {
         attempt++;
-        member.onRevoked();
+        revoke();
         if (!member.mayJoin()) {
             restart(attempt);
         } else if (coordinator < 0) {
@@ -82,6 +78,11 @@ final class Membership {
         } else {
             join(attempt);
         }
+    }
+
+    private void revoke() {
+        witness.onHolds(group, client.name, memberId, List.of());
+        member.onRevoked();
     }
 
     String group() {
@@ -110,7 +111,7 @@ final class Membership {
         if (ofAttempt == attempt) {
             attempt++;
             int next = attempt;
-            member.onRevoked();
+            revoke();
             client.later(BACKOFF_MS, () -> {
                 if (next == attempt) {
                     start();
@@ -120,7 +121,7 @@ final class Membership {
     }
 
     /** Returns the action for a request that the coordinator does not answer. */
-    Runnable lost(int ofAttempt) {
+    private Runnable lost(int ofAttempt) {
         return () -> {
             if (ofAttempt == attempt) {
                 coordinator = -1;
@@ -159,9 +160,7 @@ final class Membership {
                 .setRebalanceTimeoutMs(timeoutMs)
                 .setProtocolType("consumer");
         request.protocols()
-                .add(new JoinGroupRequestProtocol()
-                        .setName(RANGE)
-                        .setMetadata(client.name.getBytes(StandardCharsets.US_ASCII)));
+                .add(new JoinGroupRequestProtocol().setName(RANGE).setMetadata(ConsumerFormats.subscription(all)));
         this.<JoinGroupResponseData>sendLong(request, 7, response -> onJoined(ofAttempt, response), lost(ofAttempt));
     }
 
@@ -193,13 +192,13 @@ final class Membership {
     private List<SyncGroupRequestAssignment> assign(List<JoinGroupResponseMember> members) {
         List<SyncGroupRequestAssignment> assignments = new ArrayList<>();
         for (int m = 0; m < members.size(); m++) {
-            StringBuilder share = new StringBuilder();
+            List<TopicPartition> share = new ArrayList<>();
             for (int p = m; p < all.size(); p += members.size()) {
-                share.append(p).append(',');
+                share.add(all.get(p));
             }
             assignments.add(new SyncGroupRequestAssignment()
                     .setMemberId(members.get(m).memberId())
-                    .setAssignment(share.toString().getBytes(StandardCharsets.US_ASCII)));
+                    .setAssignment(ConsumerFormats.assignment(share)));
         }
         return assignments;
     }
@@ -208,22 +207,26 @@ final class Membership {
         if (ofAttempt != attempt || !isFine(ofAttempt, response.errorCode(), memberId)) {
             return;
         }
-        List<TopicPartition> owned = new ArrayList<>();
-        for (String number : new String(response.assignment(), StandardCharsets.US_ASCII).split(",")) {
-            if (!number.isEmpty()) {
-                owned.add(all.get(Integer.parseInt(number)));
-            }
-        }
-        witness.onAssigned(group, generation, memberId, owned);
+        List<TopicPartition> owned = ConsumerFormats.partitions(response.assignment());
+        witness.onAssigned(group, generation, client.name, memberId, owned);
         heartbeat(ofAttempt);
         fetchOffsets(ofAttempt, owned);
     }
 
-    /** True when there is no error. Otherwise the member rejoins, and this attempt is over. */
-    boolean isFine(int ofAttempt, short errorCode) {
-        return isFine(ofAttempt, errorCode, memberId);
+    /** Commits offsets. After an error the member rejoins. */
+    void commit(int ofAttempt, Map<TopicPartition, Long> positions, Runnable then) {
+        offsets.commit(
+                new Sender(coordinator, memberId, generation),
+                positions,
+                error -> {
+                    if (ofAttempt == attempt && isFine(ofAttempt, error.code(), memberId)) {
+                        then.run();
+                    }
+                },
+                lost(ofAttempt));
     }
 
+    /** True when there is no error. Otherwise the member rejoins, and this attempt is over. */
     private boolean isFine(int ofAttempt, short errorCode, String newMemberId) {
         Errors error = Errors.forCode(errorCode);
         switch (error) {
@@ -267,43 +270,15 @@ final class Membership {
         if (owned.isEmpty()) {
             return;
         }
-        OffsetFetchRequestGroup wanted = new OffsetFetchRequestGroup().setGroupId(group);
-        Map<TopicPartition, Long> confirmed = new HashMap<>();
-        for (TopicPartition partition : owned) {
-            confirmed.put(partition, witness.confirmed(group, partition));
-            OffsetFetchRequestTopics topic = new OffsetFetchRequestTopics().setName(partition.topic());
-            topic.partitionIndexes().add(partition.partition());
-            wanted.topics().add(topic);
-        }
-        OffsetFetchRequestData request = new OffsetFetchRequestData().setRequireStable(true);
-        request.groups().add(wanted);
-        long brokerEpoch = witness.brokerEpoch(coordinator);
-        client.<OffsetFetchResponseData>send(
-                coordinator,
-                request,
-                8,
-                response -> onOffsets(ofAttempt, brokerEpoch, confirmed, response),
+        offsets.fetch(
+                new Sender(coordinator, null, -1),
+                owned,
+                () -> ofAttempt == attempt,
+                (error, positions) -> {
+                    if (ofAttempt == attempt && isFine(ofAttempt, error.code(), memberId)) {
+                        member.onAssigned(ofAttempt, positions);
+                    }
+                },
                 lost(ofAttempt));
-    }
-
-    private void onOffsets(
-            int ofAttempt, long brokerEpoch, Map<TopicPartition, Long> confirmed, OffsetFetchResponseData response) {
-        var answered = response.groups().get(0);
-        if (ofAttempt != attempt || !isFine(ofAttempt, answered.errorCode(), memberId)) {
-            return;
-        }
-        Map<TopicPartition, Long> positions = new LinkedHashMap<>();
-        for (var topic : answered.topics()) {
-            for (var partition : topic.partitions()) {
-                if (!isFine(ofAttempt, partition.errorCode(), memberId)) {
-                    return;
-                }
-                TopicPartition tp = new TopicPartition(topic.name(), partition.partitionIndex());
-                witness.onOffsetFetched(
-                        group, coordinator, brokerEpoch, tp, partition.committedOffset(), confirmed.get(tp));
-                positions.put(tp, Math.max(0, partition.committedOffset()));
-            }
-        }
-        member.onAssigned(ofAttempt, positions);
     }
 }

@@ -1,14 +1,9 @@
 package io.barnabas.simulation.client;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.OffsetCommitRequestData;
-import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
-import io.barnabas.common.message.OffsetCommitResponseData;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.simulation.world.SimNetwork;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +16,6 @@ public final class SimConsumer extends SimClient implements Membership.Member {
     private final Membership membership;
     private final Map<TopicPartition, SimReader> readers =
             new TreeMap<>(Comparator.comparing(TopicPartition::toString));
-    private boolean committing;
 
     public SimConsumer(
             SimNetwork network,
@@ -44,6 +38,10 @@ public final class SimConsumer extends SimClient implements Membership.Member {
     public long position(TopicPartition partition) {
         SimReader reader = readers.get(partition);
         return reader == null ? -1 : reader.position();
+    }
+
+    public String name() {
+        return name;
     }
 
     public String state() {
@@ -70,7 +68,6 @@ public final class SimConsumer extends SimClient implements Membership.Member {
     public void onRevoked() {
         readers.values().forEach(SimReader::stop);
         readers.clear();
-        committing = false;
     }
 
     private void commitLater(int ofAttempt) {
@@ -78,52 +75,10 @@ public final class SimConsumer extends SimClient implements Membership.Member {
     }
 
     private void commit(int ofAttempt) {
-        if (!membership.isCurrent(ofAttempt) || committing) {
-            return;
+        if (membership.isCurrent(ofAttempt)) {
+            Map<TopicPartition, Long> positions = new LinkedHashMap<>();
+            readers.forEach((tp, reader) -> positions.put(tp, reader.position()));
+            membership.commit(ofAttempt, positions, () -> commitLater(ofAttempt));
         }
-        committing = true;
-        OffsetCommitRequestData request = new OffsetCommitRequestData()
-                .setGroupId(membership.group())
-                .setGenerationIdOrMemberEpoch(membership.generation())
-                .setMemberId(membership.memberId());
-        Map<TopicPartition, Long> positions = new HashMap<>();
-        readers.forEach((tp, reader) -> {
-            positions.put(tp, reader.position());
-            OffsetCommitRequestTopic topic = new OffsetCommitRequestTopic().setName(tp.topic());
-            topic.partitions()
-                    .add(new OffsetCommitRequestPartition()
-                            .setPartitionIndex(tp.partition())
-                            .setCommittedOffset(reader.position()));
-            request.topics().add(topic);
-        });
-        this.<OffsetCommitResponseData>send(
-                membership.coordinator(),
-                request,
-                8,
-                response -> onCommitted(ofAttempt, positions, response),
-                membership.lost(ofAttempt));
-    }
-
-    private void onCommitted(int ofAttempt, Map<TopicPartition, Long> positions, OffsetCommitResponseData response) {
-        for (var topic : response.topics()) {
-            for (var partition : topic.partitions()) {
-                TopicPartition tp = new TopicPartition(topic.name(), partition.partitionIndex());
-                if (partition.errorCode() == Errors.NONE.code()) {
-                    witnesses.plain().onCommitted(membership.group(), tp, positions.get(tp));
-                }
-            }
-        }
-        if (!membership.isCurrent(ofAttempt)) {
-            return;
-        }
-        committing = false;
-        for (var topic : response.topics()) {
-            for (var partition : topic.partitions()) {
-                if (!membership.isFine(ofAttempt, partition.errorCode())) {
-                    return;
-                }
-            }
-        }
-        commitLater(ofAttempt);
     }
 }

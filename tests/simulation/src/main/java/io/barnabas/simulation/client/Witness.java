@@ -2,10 +2,14 @@ package io.barnabas.simulation.client;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.coordinator.common.PartitionId;
 import java.util.Collection;
 
 /** Observes the acknowledgements and responses that clients get. */
 public interface Witness {
+    /** Separates the epoch from the member id in the metadata of a committed offset. */
+    String COMMITTED_BY = " by ";
+
     /** acks=all: the batch was acknowledged at this offset. */
     void onAcknowledged(TopicPartition partition, long baseOffset, long producerId, int baseSequence, int count);
 
@@ -38,6 +42,9 @@ public interface Witness {
     void onOffsetFetched(
             String group, int coordinator, long brokerEpoch, TopicPartition partition, long offset, long atLeast);
 
-    /** A member was given partitions in a generation. */
-    void onAssigned(String group, int generation, String member, Collection<TopicPartition> partitions);
+    /** A classic member was given partitions in a generation. */
+    void onAssigned(String group, int generation, String client, String member, Collection<TopicPartition> partitions);
+
+    /** A client consumes exactly these partitions now. */
+    void onHolds(String group, String client, String member, Collection<PartitionId> partitions);
 }

@@ -7,6 +7,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
+import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.simulation.client.Witness;
 import io.barnabas.simulation.disk.StoredBatch;
@@ -23,7 +24,7 @@ public final class ClientWitness implements Witness {
     private static final boolean TRACE = Boolean.getBoolean("simulation.trace");
 
     private final Histories histories;
-    private final GroupLives groupLives;
+    private final ConsumerGroups groups;
     private final EventQueue queue;
     private final Map<String, Long> confirmedOffsets = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
@@ -34,7 +35,7 @@ public final class ClientWitness implements Witness {
     /** @param transactions the known state of the groups' logs */
     public ClientWitness(Histories histories, Transactions transactions, EventQueue queue) {
         this.histories = histories;
-        this.groupLives = transactions.groupLives;
+        this.groups = transactions.groups();
         this.queue = queue;
     }
 
@@ -161,7 +162,9 @@ public final class ClientWitness implements Witness {
     @Override
     public void onOffsetFetched(
             String group, int coordinator, long brokerEpoch, TopicPartition partition, long offset, long atLeast) {
-        if (offset < atLeast && mustKnowOffsets(group, coordinator, brokerEpoch) && !areGroupsForgiven()) {
+        if (offset < atLeast
+                && mustKnowOffsets(group, coordinator, brokerEpoch)
+                && !histories.areInternalTopicsForgiven()) {
             queue.fail(new InvariantViolation(
                     "CommittedOffsetsSurvive",
                     "group " + group + " had committed offset " + atLeast + " of " + partition + ", and is told "
@@ -193,18 +196,20 @@ public final class ClientWitness implements Witness {
                 .mzxid();
     }
 
-    private boolean areGroupsForgiven() {
-        return histories.all().stream()
-                .anyMatch(history -> history.partition.topic().startsWith("__") && history.forgiven);
+    @Override
+    public void onHolds(String group, String client, String member, Collection<PartitionId> partitions) {
+        groups.onHolds(group, client, member, partitions);
     }
 
     @Override
-    public void onAssigned(String group, int generation, String member, Collection<TopicPartition> partitions) {
+    public void onAssigned(
+            String group, int generation, String client, String member, Collection<TopicPartition> partitions) {
         queue.note(member + " owns " + partitions + " in generation " + generation + " of " + group);
+        onHolds(group, client, member, partitions.stream().map(histories::id).toList());
         for (TopicPartition partition : partitions) {
             String owner =
-                    owners.putIfAbsent(key(group, partition) + "/" + groupLives.of(group) + "/" + generation, member);
-            if (owner != null && !owner.equals(member) && !areGroupsForgiven()) {
+                    owners.putIfAbsent(key(group, partition) + "/" + groups.life(group) + "/" + generation, member);
+            if (owner != null && !owner.equals(member) && !histories.areInternalTopicsForgiven()) {
                 queue.fail(new InvariantViolation(
                         "OneOwnerPerGeneration",
                         owner + " and " + member + " both own " + partition + " in generation " + generation + " of "

@@ -9,6 +9,7 @@ import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.partition.Leader;
 import io.barnabas.simulation.broker.SimBroker;
@@ -73,6 +74,17 @@ public final class Histories {
         return topic == null || topic.topicId().isEmpty()
                 ? null
                 : of(topic.topicId().get(), partition);
+    }
+
+    /** Names a partition of an existing topic as Kafka 4's groups do. */
+    public PartitionId id(TopicPartition partition) {
+        return new PartitionId(topics.get(partition.topic()).topicId().orElseThrow(), partition.partition());
+    }
+
+    /** Whether a coordinator may have lost state that it had acknowledged. */
+    public boolean areInternalTopicsForgiven() {
+        return forgiven > 0
+                && all().stream().anyMatch(history -> history.partition.topic().startsWith("__") && history.forgiven);
     }
 
     /** Returns whether the partition's topic still exists and its records are still guaranteed. */

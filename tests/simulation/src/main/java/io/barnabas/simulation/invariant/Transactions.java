@@ -13,18 +13,23 @@ public final class Transactions {
     final MarkersFollowDecisions markers;
     private final ExactlyOnce exactlyOnce = new ExactlyOnce();
     private final TransactionsAreAtomic atomic;
-    final GroupLives groupLives;
+    private final ConsumerGroups groups;
 
     public Transactions(Histories histories) {
         this.histories = histories;
-        this.groupLives = new GroupLives(histories);
+        this.groups = new ConsumerGroups(histories);
         this.markers = new MarkersFollowDecisions(histories);
         this.atomic = new TransactionsAreAtomic(histories, ledger, exactlyOnce, markers);
     }
 
     /** The rules in the order of their notifications. */
     List<Invariant> invariants() {
-        return List.of(groupLives, markers, atomic, new TransactionsAreVerified(histories, markers));
+        return List.of(groups, markers, atomic, new TransactionsAreVerified(histories, markers));
+    }
+
+    /** The committed state of the groups. */
+    public ConsumerGroups groups() {
+        return groups;
     }
 
     /** How many transactions were committed. */
