@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of topics that Apache Kafka does not have. They have znodes of their own, because Apache's broker refuses
+ * The settings of topics that Apache Kafka 3.9 does not have. They have znodes of their own, because Apache's broker refuses
  * every later change of a topic with a setting that it does not know.
  */
 final class ExtraTopicConfigs {
-    private static final String PREFIX = "confluent.";
+    private static final List<String> PREFIXES = List.of("confluent.", "errors.deadletterqueue.");
 
     private final MetadataStore store;
 
@@ -45,7 +45,7 @@ final class ExtraTopicConfigs {
     /** The settings that belong here, or the others, in their order. */
     static Map<String, String> select(Map<String, String> configs, boolean extra) {
         Map<String, String> selected = new LinkedHashMap<>(configs);
-        selected.keySet().removeIf(name -> name.startsWith(PREFIX) != extra);
+        selected.keySet().removeIf(name -> PREFIXES.stream().anyMatch(name::startsWith) != extra);
         return selected;
     }
 

@@ -33,6 +33,8 @@ import io.barnabas.server.handler.share.DeliveryRequests;
 import io.barnabas.server.handler.share.ShareAcknowledgeHandler;
 import io.barnabas.server.handler.share.ShareFetchHandler;
 import io.barnabas.server.handler.transaction.TransactionHandlers;
+import io.barnabas.server.link.BrokerLink;
+import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.security.token.DelegationTokens;
@@ -40,13 +42,17 @@ import io.barnabas.server.share.DeliveryMetrics;
 import io.barnabas.server.share.DeliveryServices;
 import io.barnabas.server.share.SharePartitions;
 import io.barnabas.server.share.ShareSessions;
+import io.barnabas.server.share.deadletter.DeadLetterTopics;
+import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * The services that a {@link Broker} runs on top of its partitions. A new feature gets a method here that returns its
@@ -111,7 +117,7 @@ public final class BrokerFeatures {
                 createClusterFeatures(),
                 createGroupConfigs(),
                 createShareStates(endPoints),
-                createShareDelivery(),
+                createShareDelivery(endPoints),
                 createGroups(),
                 createConsumerGroups(),
                 createShareGroups(),
@@ -173,8 +179,25 @@ public final class BrokerFeatures {
                 });
     }
 
-    private Feature createShareDelivery() {
+    private Feature createShareDelivery(IntFunction<EndPoint> endPoints) {
         BrokerExecutors executors = ports.executors();
+        AtomicReference<Supplier<KafkaConfig>> effective = new AtomicReference<>(() -> config);
+        DeadLetterWriter deadLetters = new DeadLetterWriter(
+                new DeadLetterTopics(
+                        () -> effective.get().get(),
+                        metadataCache,
+                        ports.coordination().configStore()),
+                groupConfigs,
+                clusterFeatures::levels,
+                metadataCache,
+                new LinksByBroker<>(
+                        ports.links(),
+                        endPoints,
+                        DeadLetterWriter.CLIENT_ID,
+                        (broker, link) -> link,
+                        BrokerLink::close),
+                executors.conversions(),
+                ports.time());
         DeliveryMetrics metrics = new DeliveryMetrics(ports.metrics());
         DeliveryServices delivery = new DeliveryServices(
                 shareStates,
@@ -182,6 +205,7 @@ public final class BrokerFeatures {
                 ports.time(),
                 executors.coordinatorTimers(),
                 executors.networkThreads(),
+                deadLetters,
                 metrics);
         SharePartitions partitions = new SharePartitions(replicaManager, delivery);
         ShareSessions sessions =
@@ -193,7 +217,12 @@ public final class BrokerFeatures {
                 services -> List.of(
                         new ShareFetchHandler(requests, config.fetch().fetchMaxBytes()),
                         new ShareAcknowledgeHandler(requests)),
-                partitions::close);
+                services -> effective.set(services::config),
+                NOTHING_TO_LOAD,
+                () -> {
+                    partitions.close();
+                    deadLetters.close();
+                });
     }
 
     private Feature createGroups() {

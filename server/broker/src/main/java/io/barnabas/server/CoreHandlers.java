@@ -42,6 +42,7 @@ import io.barnabas.server.handler.transaction.WriteTxnMarkersHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,8 @@ public final class CoreHandlers {
                 new BrokerSecrets(services.config()),
                 services.conversions(),
                 services.topicConfigPolicy(),
-                services.brokerConfigPolicy());
+                services.brokerConfigPolicy(),
+                new DeadLetterTopics(services::config, metadata, store));
         return List.of(
                 new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),

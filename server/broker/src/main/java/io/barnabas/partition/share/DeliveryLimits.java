@@ -7,5 +7,7 @@ package io.barnabas.partition.share;
  * @param maxInFlight new records are delivered only while fewer are in flight, see {@link InFlightRecords#size}
  * @param lockMs the time for which a delivered record belongs to its member
  * @param mayRenew whether a member may extend that time
+ * @param hasDeadLetters whether a record that is given up waits for its dead letter
  */
-public record DeliveryLimits(int maxDeliveries, int maxInFlight, int lockMs, boolean mayRenew) {}
+public record DeliveryLimits(
+        int maxDeliveries, int maxInFlight, int lockMs, boolean mayRenew, boolean hasDeadLetters) {}

@@ -20,6 +20,8 @@ import java.util.function.Predicate;
  *       +---release, or the lock ends-----+
  * </pre>
  *
+ * <p>If the group has dead letters, a record that is rejected or has failed too often is ARCHIVING until its letter is written.
+ *
  * <p>A change takes effect at once, and is never rolled back if storing it fails: it is stored again. That loses no record, because
  * a record becomes final only for a reason that stays true. A new leader may not know the change, so a member must get no
  * confirmation before it is stored. Locks are not stored.
@@ -94,7 +96,7 @@ public final class InFlightRecords {
 
     /** Locks available records that have been delivered equally often. */
     void lock(long from, long to, int deliveryCount, Object owner, long deadlineMs) {
-        runs.set(from, to, new RecordStatus(DeliveryState.ACQUIRED, deliveryCount, owner, deadlineMs));
+        runs.set(from, to, new RecordStatus(DeliveryState.ACQUIRED, deliveryCount, owner, deadlineMs, false));
     }
 
     /** Undoes the delivery of records that have not been sent. */
@@ -135,7 +137,8 @@ public final class InFlightRecords {
                 switch (each.type()) {
                     case ACCEPT -> change(run, status.to(DeliveryState.ACKNOWLEDGED));
                     case RELEASE -> release(run, limits);
-                    case GAP, REJECT -> change(run, status.to(DeliveryState.ARCHIVED));
+                    case REJECT -> giveUp(run, true, limits);
+                    case GAP -> change(run, status.to(DeliveryState.ARCHIVED));
                     case RENEW -> lock(run.from(), run.to(), status.deliveryCount(), owner, nowMs + limits.lockMs());
                 }
             }
@@ -183,8 +186,51 @@ public final class InFlightRecords {
     }
 
     private void release(Run<RecordStatus> run, DeliveryLimits limits) {
-        boolean wasLast = run.value().deliveryCount() >= limits.maxDeliveries();
-        change(run, run.value().to(wasLast ? DeliveryState.ARCHIVED : DeliveryState.AVAILABLE));
+        if (run.value().deliveryCount() >= limits.maxDeliveries()) {
+            giveUp(run, false, limits);
+        } else {
+            change(run, run.value().to(DeliveryState.AVAILABLE));
+        }
+    }
+
+    private void giveUp(Run<RecordStatus> run, boolean isRejected, DeliveryLimits limits) {
+        RecordStatus status = run.value();
+        change(run, limits.hasDeadLetters() ? status.toArchiving(isRejected) : status.to(DeliveryState.ARCHIVED));
+    }
+
+    /**
+     * The records that wait for their dead letters, in ascending order. The store does not know why a record was given up, so a new
+     * leader takes a rejected last delivery for a failed one.
+     */
+    public List<GivenUp> givenUp(int maxRecords, DeliveryLimits limits) {
+        List<GivenUp> found = new ArrayList<>();
+        for (Run<RecordStatus> run : inFlight()) {
+            RecordStatus status = run.value();
+            if (status.state() == DeliveryState.ARCHIVING) {
+                boolean isRejected = status.isRejected() || status.deliveryCount() < limits.maxDeliveries();
+                for (long offset = run.from(); offset < run.to() && found.size() < maxRecords; offset++) {
+                    found.add(new GivenUp(offset, status.deliveryCount(), isRejected));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The number of records that wait for their dead letters. */
+    public long givenUpCount() {
+        return inFlight().stream()
+                .filter(run -> run.value().state() == DeliveryState.ARCHIVING)
+                .mapToLong(Run::length)
+                .sum();
+    }
+
+    /** The dead letters of these records have been written. */
+    public void archive(List<GivenUp> written) {
+        for (GivenUp record : written) {
+            runs.between(record.offset(), record.offset() + 1)
+                    .forEach(run -> change(run, run.value().to(DeliveryState.ARCHIVED)));
+        }
+        advanceStart();
     }
 
     private void change(Run<RecordStatus> run, RecordStatus status) {

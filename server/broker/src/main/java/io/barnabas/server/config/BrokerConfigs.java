@@ -8,6 +8,7 @@ import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.server.config.DescribedConfig.Synonym;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import java.util.ArrayList;
@@ -186,8 +187,9 @@ public final class BrokerConfigs {
      */
     public List<DescribedConfig> describeTopic(Map<String, String> overrides) {
         Map<String, String> defaults = effective.topicConfigDefaults();
-        Stream<ConfigKey<?>> extras =
-                SchemaConfigs.TOPIC.keys().values().stream().filter(key -> overrides.containsKey(key.name()));
+        Stream<ConfigKey<?>> extras = Stream.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC)
+                .<ConfigKey<?>>flatMap(def -> def.keys().values().stream())
+                .filter(key -> overrides.containsKey(key.name()));
         return Stream.concat(TopicConfigDef.DEF.keys().values().stream(), extras)
                 .map(key -> describeTopicKey(key, overrides.get(key.name()), defaults.get(key.name())))
                 .toList();

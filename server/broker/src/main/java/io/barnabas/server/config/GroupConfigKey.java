@@ -3,6 +3,7 @@ package io.barnabas.server.config;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.Importance;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.GroupConfigs;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
@@ -71,11 +72,24 @@ public final class GroupConfigKey<T> {
             Importance.MEDIUM,
             "Whether members may renew the locks of records."));
 
+    public static final GroupConfigKey<String> DEAD_LETTER_TOPIC_NAME = new GroupConfigKey<>(ConfigKey.string(
+            DeadLetterConfigs.TOPIC_NAME,
+            "",
+            Importance.MEDIUM,
+            "The topic for the records that a share group gives up. Empty for none."));
+    public static final GroupConfigKey<Boolean> DEAD_LETTER_COPY_RECORD = new GroupConfigKey<>(ConfigKey.bool(
+            DeadLetterConfigs.COPY_RECORD,
+            false,
+            Importance.MEDIUM,
+            "Whether a dead letter has the key and the value of its record."));
+
     /** In alphabetical order. */
     static final List<GroupConfigKey<?>> ALL = List.of(
             CONSUMER_ASSIGNMENT_INTERVAL_MS,
             CONSUMER_HEARTBEAT_INTERVAL_MS,
             CONSUMER_SESSION_TIMEOUT_MS,
+            DEAD_LETTER_COPY_RECORD,
+            DEAD_LETTER_TOPIC_NAME,
             SHARE_ASSIGNMENT_INTERVAL_MS,
             SHARE_AUTO_OFFSET_RESET,
             SHARE_DELIVERY_COUNT_LIMIT,

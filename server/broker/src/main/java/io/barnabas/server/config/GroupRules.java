@@ -2,6 +2,7 @@ package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.GroupConfigs;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
@@ -68,6 +69,13 @@ final class GroupRules {
                 config,
                 ShareGroupConfigs.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
                 ShareGroupConfigs.GROUP_SHARE_SESSION_TIMEOUT_MS);
+        if (config.get(DeadLetterConfigs.AUTO_CREATE_TOPICS_ENABLE)) {
+            throw ConfigException.invalidValue(
+                    DeadLetterConfigs.AUTO_CREATE_TOPICS_ENABLE.name(),
+                    true,
+                    "brokers do not create dead-letter topics. Create each with " + DeadLetterConfigs.GROUP_ENABLE
+                            + "=true");
+        }
         if (config.get(GroupConfigs.GROUP_CONSUMER_ASSIGNORS).isEmpty()) {
             throw ConfigException.invalidValue(
                     GroupConfigs.GROUP_CONSUMER_ASSIGNORS.name(), "", "it must name uniform, range or both");

@@ -5,6 +5,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
@@ -92,10 +93,12 @@ public final class TopicConfigs {
     static void throwIfInvalid(KafkaConfig config, Map<String, String> overrides) {
         for (String name : new TreeSet<>(overrides.keySet())) {
             if (TopicConfigDef.DEF.key(name).isEmpty()
-                    && SchemaConfigs.TOPIC.key(name).isEmpty()) {
+                    && SchemaConfigs.TOPIC.key(name).isEmpty()
+                    && DeadLetterConfigs.TOPIC.key(name).isEmpty()) {
                 throw new ApiException(Errors.INVALID_CONFIG, "Unknown topic config name: " + name);
             }
         }
+        var unused = DeadLetterConfigs.TOPIC.parse(overrides);
         Map<String, String> combined = defaults(config);
         combined.putAll(overrides);
         Map<String, Object> values = TopicConfigDef.DEF.parse(combined);

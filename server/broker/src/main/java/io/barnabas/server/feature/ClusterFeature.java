@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 public enum ClusterFeature {
     /** The consumer protocol of KIP-848. */
     CONSUMER_GROUPS("group.version", 1, "consumer"),
-    /** Share groups (KIP-932). */
-    SHARE_GROUPS("share.version", 1, "share");
+    /** Share groups (KIP-932). Level 2 adds dead letters (KIP-1191). */
+    SHARE_GROUPS("share.version", 2, "share");
 
     private final String featureName;
     private final short maxLevel;

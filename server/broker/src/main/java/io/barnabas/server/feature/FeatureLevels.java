@@ -21,7 +21,7 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch) {
     }
 
     /** @throws NumberFormatException if a level is not a number */
-    static FeatureLevels decode(Map<String, String> stored) {
+    public static FeatureLevels decode(Map<String, String> stored) {
         Map<ClusterFeature, Short> levels = new EnumMap<>(ClusterFeature.class);
         stored.forEach((name, level) ->
                 ClusterFeature.named(name).ifPresent(feature -> levels.put(feature, Short.valueOf(level))));

@@ -5,6 +5,7 @@ import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.partition.share.DeliveryLimits;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -24,6 +25,7 @@ public record DeliveryServices(
         Time time,
         ScheduledExecutorService timers,
         Executor networkThreads,
+        DeadLetterWriter deadLetters,
         DeliveryMetrics metrics) {
 
     /** Monotonic time. */
@@ -36,7 +38,10 @@ public record DeliveryServices(
                 groupConfigs.get(groupId, GroupConfigKey.SHARE_DELIVERY_COUNT_LIMIT),
                 groupConfigs.get(groupId, GroupConfigKey.SHARE_PARTITION_MAX_RECORD_LOCKS),
                 lockMs(groupId),
-                groupConfigs.get(groupId, GroupConfigKey.SHARE_RENEW_ACKNOWLEDGE_ENABLE));
+                groupConfigs.get(groupId, GroupConfigKey.SHARE_RENEW_ACKNOWLEDGE_ENABLE),
+                !groupConfigs
+                        .get(groupId, GroupConfigKey.DEAD_LETTER_TOPIC_NAME)
+                        .isEmpty());
     }
 
     public int lockMs(String groupId) {

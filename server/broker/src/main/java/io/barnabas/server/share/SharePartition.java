@@ -14,13 +14,16 @@ import io.barnabas.partition.share.Acknowledgement;
 import io.barnabas.partition.share.Acquisition;
 import io.barnabas.partition.share.DeliveryLimits;
 import io.barnabas.partition.share.Demand;
+import io.barnabas.partition.share.GivenUp;
 import io.barnabas.partition.share.InFlightRecords;
+import io.barnabas.server.handler.Futures;
 import io.barnabas.storage.log.FetchDataInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,8 @@ public final class SharePartition {
 
     static final long RETRY_MS = 500;
 
+    private static final int MAX_DEAD_LETTERS_PER_WRITE = 500;
+    private static final long MAX_DEAD_LETTER_PAUSE_MS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
     private final ShareKey key;
@@ -59,6 +64,11 @@ public final class SharePartition {
 
     private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> nextWrite = new CompletableFuture<>();
+
+    /** Whether dead letters are being written, or their next attempt is scheduled. */
+    private boolean archiving;
+
+    private long deadLetterPauseMs = RETRY_MS;
     private Future<?> alarm = CompletableFuture.completedFuture(null);
     private long alarmMs = InFlightRecords.NONE;
     private long usedMs;
@@ -73,20 +83,27 @@ public final class SharePartition {
 
     /** Call once, before any other method. */
     synchronized void start() {
-        Gauge inFlight = this::inFlightCount;
+        Gauge inFlight = () -> count(InFlightRecords::size);
+        Gauge givenUp = () -> count(InFlightRecords::givenUpCount);
         removeMetrics = services.metrics()
                 .register(
                         key.groupId(),
                         log.topicPartition(),
-                        Map.of("InFlightMessageCount", inFlight, "AcquisitionLockTimeoutPerSec", expiredLocks));
+                        Map.of(
+                                "InFlightMessageCount",
+                                inFlight,
+                                "ArchivingMessageCount",
+                                givenUp,
+                                "AcquisitionLockTimeoutPerSec",
+                                expiredLocks));
         log.watch().start(this::onLogChange);
         usedMs = services.nowMs();
         setAlarm(usedMs + IDLE_MS);
         afterChange(limits());
     }
 
-    private synchronized long inFlightCount() {
-        return records.size();
+    private synchronized long count(ToLongFunction<InFlightRecords> counter) {
+        return counter.applyAsLong(records);
     }
 
     int stateEpoch() {
@@ -178,7 +195,7 @@ public final class SharePartition {
         services.metrics().onAcknowledged(acknowledgements);
         setAlarm(usedMs + limits.lockMs());
         // Acknowledgements below the start offset change nothing, but that start offset may not be stored yet.
-        CompletableFuture<Void> stored = records.hasChanges() ? nextWrite : lastWrite;
+        CompletableFuture<Void> stored = stored();
         afterChange(limits);
         boolean onlyRenews = acknowledgements.stream().allMatch(each -> each.type() == AcknowledgeType.RENEW);
         return onlyRenews ? CompletableFuture.completedFuture(null) : stored;
@@ -200,6 +217,15 @@ public final class SharePartition {
             writing = true;
             services.execute(this::write);
         }
+        if (!archiving && records.givenUpCount() > 0) {
+            archiving = true;
+            services.execute(this::writeDeadLetters);
+        }
+    }
+
+    /** Completes when the present state is stored. */
+    private CompletableFuture<Void> stored() {
+        return records.hasChanges() ? nextWrite : lastWrite;
     }
 
     /** Wakes the fetch when it is its turn and there are records, or when this is closed. */
@@ -271,6 +297,34 @@ public final class SharePartition {
         }
     }
 
+    /** A record is stored as ARCHIVING first. Otherwise the next leader could deliver a record that has a dead letter. */
+    private synchronized void writeDeadLetters() {
+        if (isOpen()) {
+            List<GivenUp> givenUp = records.givenUp(MAX_DEAD_LETTERS_PER_WRITE, limits());
+            stored().thenCompose(nothing -> services.deadLetters()
+                            .write(key.groupId(), log.watch().partition(), givenUp))
+                    .whenCompleteAsync((count, failure) -> onDeadLetters(givenUp, count, failure), services::execute);
+        }
+    }
+
+    private synchronized void onDeadLetters(List<GivenUp> givenUp, Integer written, Throwable failure) {
+        if (failure == null) {
+            records.archive(givenUp.subList(0, written));
+            archiving = false;
+            deadLetterPauseMs = RETRY_MS;
+            afterChange(limits());
+        } else if (isOpen()) {
+            LOG.warn(
+                    "Could not write the dead letter of {} at offset {}. The record stays in flight. Trying again in {} ms: {}",
+                    this,
+                    givenUp.get(0).offset(),
+                    deadLetterPauseMs,
+                    Futures.cause(failure).toString());
+            services.schedule(() -> services.execute(this::writeDeadLetters), deadLetterPauseMs);
+            deadLetterPauseMs = Math.min(2 * deadLetterPauseMs, MAX_DEAD_LETTER_PAUSE_MS);
+        }
+    }
+
     /** Makes the alarm ring at this time at the latest. */
     private void setAlarm(long atMs) {
         if (atMs < alarmMs) {
@@ -286,7 +340,7 @@ public final class SharePartition {
         expiredLocks.mark(records.expireLocks(nowMs, limits));
         afterChange(limits);
         long deadlineMs = records.nextDeadlineMs();
-        boolean isBusy = writing || deadlineMs != InFlightRecords.NONE || !waiting.isEmpty();
+        boolean isBusy = writing || archiving || deadlineMs != InFlightRecords.NONE || !waiting.isEmpty();
         if (!isOpen() || (!isBusy && nowMs - usedMs >= IDLE_MS)) {
             close();
         } else {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Random members, leader changes and a store that loses requests and responses, checked against the promises for each offset. */
 class DeliveryModelTest {
     private static final int END = 120;
-    private static final DeliveryLimits LIMITS = new DeliveryLimits(4, 30, 100, true);
+    private static final DeliveryLimits LIMITS = new DeliveryLimits(4, 30, 100, true, false);
 
     private final Random random = new Random();
     private final List<long[]> batches = new ArrayList<>();

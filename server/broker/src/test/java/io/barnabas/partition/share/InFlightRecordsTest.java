@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Unless a test says otherwise, the log has six batches of ten records, and the results are those of Apache Kafka 4.4. */
 class InFlightRecordsTest {
     private InFlightRecords records = new InFlightRecords(new ShareState(1, 0, 0, 0, List.of()));
-    private DeliveryLimits limits = new DeliveryLimits(5, 2000, 1000, true);
+    private DeliveryLimits limits = new DeliveryLimits(5, 2000, 1000, true, false);
     private long[][] batches = {{0, 10}, {10, 20}, {20, 30}, {30, 40}, {40, 50}, {50, 60}};
 
     private String acquire(Demand demand) {
@@ -95,7 +95,7 @@ class InFlightRecordsTest {
 
     @Test
     void shouldCountFinishedRecordsAgainstTheLimit() {
-        limits = new DeliveryLimits(5, 25, 1000, true);
+        limits = new DeliveryLimits(5, 25, 1000, true, false);
         assertEquals("0-29x1", acquire("a", 500));
         acknowledge("a", 1, 29, ACCEPT);
         assertEquals("", acquire("b", 500));
@@ -125,7 +125,7 @@ class InFlightRecordsTest {
         assertEquals(Errors.INVALID_RECORD_STATE, refusal("a", 0, 0, ACCEPT));
         assertEquals("0-3x2", acquire("b", 1));
 
-        limits = new DeliveryLimits(5, 2000, 1000, false);
+        limits = new DeliveryLimits(5, 2000, 1000, false, false);
         assertEquals(Errors.INVALID_RECORD_STATE, refusal("a", 4, 9, RENEW));
     }
 

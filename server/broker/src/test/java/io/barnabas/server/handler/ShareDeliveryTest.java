@@ -30,7 +30,10 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.Records;
+import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.share.DeliveryState;
 import io.barnabas.coordinator.share.ShareKey;
@@ -38,17 +41,29 @@ import io.barnabas.coordinator.share.ShareState;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.coordinator.share.StateBatch;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.EndPoint;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.handler.share.DeliveryRequests;
 import io.barnabas.server.handler.share.ShareAcknowledgeHandler;
 import io.barnabas.server.handler.share.ShareFetchHandler;
+import io.barnabas.server.link.BrokerLink;
+import io.barnabas.server.link.LinksByBroker;
+import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.network.SocketServerTest;
 import io.barnabas.server.share.DeliveryMetrics;
 import io.barnabas.server.share.DeliveryServices;
 import io.barnabas.server.share.SharePartitions;
 import io.barnabas.server.share.ShareSessions;
+import io.barnabas.server.share.deadletter.DeadLetterTopics;
+import io.barnabas.server.share.deadletter.DeadLetterWriter;
+import io.barnabas.storage.log.FetchIsolation;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,7 +74,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,11 +87,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ShareDeliveryTest {
     private static final int ACCEPT = 1;
     private static final int RELEASE = 2;
+    private static final int REJECT = 3;
 
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final BlockingQueue<HeldWrite> held = new LinkedBlockingQueue<>();
     private final Metrics metrics = new Metrics();
     private volatile boolean holdsWrites;
+    private volatile String brokerPermissions = "cluster_ClusterAction";
+    private final AtomicInteger deadLetterWrites = new AtomicInteger();
     private TestBroker broker;
     private ShareStateStore store;
     private Map<ApiKeys, RequestHandler<?>> handlers;
@@ -83,6 +104,35 @@ class ShareDeliveryTest {
     private ShareClient b;
 
     private record HeldWrite(ShareState change, CompletableFuture<Void> outcome) {}
+
+    private final class LinkToHandlers implements BrokerLink {
+        private final String clientId;
+
+        LinkToHandlers(String clientId) {
+            this.clientId = clientId;
+        }
+
+        @Override
+        public ScheduledExecutorService loop() {
+            return loop;
+        }
+
+        @Override
+        public void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
+            FakeContext context = new FakeContext(ApiKeys.PRODUCE, version) {
+                @Override
+                public void respond(ApiMessage response) {
+                    handler.onResponse(response, deadLetterWrites::incrementAndGet);
+                }
+            };
+            context.clientId(clientId)
+                    .authorizedBy(new NamedClient(brokerPermissions))
+                    .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
+        }
+
+        @Override
+        public void close() {}
+    }
 
     @BeforeEach
     void start(@TempDir Path logDir) throws IOException {
@@ -106,8 +156,24 @@ class ShareDeliveryTest {
                     return write.outcome();
                 });
         DeliveryMetrics counters = new DeliveryMetrics(metrics);
-        DeliveryServices services =
-                new DeliveryServices(holding, broker.features.groupConfigs(), Time.SYSTEM, loop, loop, counters);
+        DeadLetterWriter deadLetters = new DeadLetterWriter(
+                new DeadLetterTopics(
+                        () -> KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
+                        broker.metadataCache,
+                        broker.cluster),
+                broker.features.groupConfigs(),
+                broker.features::featureLevels,
+                broker.metadataCache,
+                new LinksByBroker<>(
+                        (id, endPoint, clientId) -> new LinkToHandlers(clientId),
+                        id -> new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", 9092),
+                        DeadLetterWriter.CLIENT_ID,
+                        (id, link) -> link,
+                        BrokerLink::close),
+                loop,
+                Time.SYSTEM);
+        DeliveryServices services = new DeliveryServices(
+                holding, broker.features.groupConfigs(), Time.SYSTEM, loop, loop, deadLetters, counters);
         DeliveryRequests requests = new DeliveryRequests(
                 broker.features.clusterFeatures(),
                 broker.replicaManager,
@@ -511,5 +577,135 @@ class ShareDeliveryTest {
         broker.cluster.alter(ConfigEntity.features(), stored -> Map.of("epoch", "9", "share.version", "0"));
         assertEquals("UNSUPPORTED_VERSION", client.fetch(1));
         assertEquals(Errors.UNSUPPORTED_VERSION, client.acknowledge(0, 0, ACCEPT));
+    }
+
+    private void useDeadLetters(String topic, boolean copy, Map<String, String> ofTopic) {
+        Map<String, String> settings = new HashMap<>(ofTopic);
+        settings.put(DeadLetterConfigs.GROUP_ENABLE, "true");
+        broker.cluster.create(topic, 1);
+        broker.cluster.alter(ConfigEntity.topic(topic), stored -> settings).join();
+        broker.cluster
+                .alter(
+                        ConfigEntity.group("g"),
+                        stored -> Map.of(
+                                DeadLetterConfigs.TOPIC_NAME,
+                                topic,
+                                DeadLetterConfigs.COPY_RECORD,
+                                "" + copy,
+                                "share.delivery.count.limit",
+                                "2"))
+                .join();
+    }
+
+    private void awaitStartOffset(long offset) {
+        SocketServerTest.await(() -> store.summary(key).join().startOffset() == offset);
+    }
+
+    /** For each letter its key, the size of its value, and the values of its headers. */
+    private List<String> deadLetters() throws IOException {
+        List<String> letters = new ArrayList<>();
+        Records read = broker.replicaManager
+                .partition("dlq.t", 0)
+                .log()
+                .read(0, 1 << 20, FetchIsolation.LOG_END, true)
+                .records();
+        for (FileBatchCursor cursor = ((FileRecords) read).batches(0); cursor.next(); ) {
+            cursor.load(1 << 20)
+                    .forEach(record ->
+                            letters.add((record.hasKey() ? StandardCharsets.UTF_8.decode(record.key()) : "-") + " "
+                                    + (record.hasValue() ? record.value().remaining() : -1) + " "
+                                    + Stream.of(record.headers())
+                                            .map(header -> new String(header.value(), StandardCharsets.UTF_8))
+                                            .collect(Collectors.joining(","))));
+        }
+        return letters;
+    }
+
+    @Test
+    void shouldWriteADeadLetterForEveryRecordThatIsGivenUp() throws IOException {
+        useDeadLetters("dlq.t", true, Map.of("max.message.bytes", "1000"));
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+        batch.append(1, null, new byte[1])
+                .append(1, new byte[] {'k'}, new byte[7], new Header("colour", new byte[] {'r'}));
+        produce(0, 2, 2000, batch);
+        a.fetch(500);
+        broker.replicaManager.deleteRecords(new TopicPartition("t", 0), 1, 0, loop, (offset, error) -> {});
+
+        a.acknowledge(0, 3, REJECT, RELEASE, RELEASE, ACCEPT);
+        assertEquals("1-2x2", a.fetch(500));
+        a.acknowledge(1, 2, RELEASE, REJECT);
+
+        awaitStartOffset(4);
+        assertEquals(
+                List.of(
+                        "- -1 deleted,t,0,0,g,1,Offset rejected by client.",
+                        "k 7 r,t,0,1,g,2,Offset delivery count exceeded the threshold.",
+                        "- -1 too large,t,0,2,g,2,Offset rejected by client."),
+                deadLetters());
+    }
+
+    @Test
+    void shouldArchiveARecordOnlyAfterItsDeadLetterAlsoWithAnotherLeader() throws IOException {
+        useDeadLetters("dlq.t", false, Map.of());
+        brokerPermissions = "cluster_Describe";
+        produce(1);
+        a.fetch(500);
+
+        assertEquals(Errors.NONE, a.acknowledge(0, 0, REJECT));
+        SocketServerTest.await(() -> deadLetterWrites.get() >= 2);
+        assertEquals(
+                List.of(new StateBatch(0, 0, DeliveryState.ARCHIVING, (short) 1)),
+                store.read(key, 0).join().batches());
+
+        elect(0, 2);
+        brokerPermissions = "cluster_ClusterAction";
+        assertEquals("", a.fetch(500));
+        awaitStartOffset(1);
+        assertEquals(List.of("- -1 t,0,0,g,1,Offset rejected by client."), deadLetters());
+    }
+
+    @Test
+    void shouldNotWriteADeadLetterBeforeTheRejectIsStored() throws InterruptedException {
+        useDeadLetters("dlq.t", false, Map.of());
+        produce(1);
+        a.fetch(500);
+        holdsWrites = true;
+
+        FakeContext reject = a.startAcknowledge(0, 0, REJECT);
+        HeldWrite write = nextWrite();
+        assertWaits(reject);
+        assertEquals(0, deadLetterWrites.get());
+        write.outcome().complete(null);
+        assertEquals(1, nextWrite().change().startOffset());
+    }
+
+    @Test
+    void shouldSplitManyDeadLettersAndGiveThemKeysInACompactedTopic() throws IOException {
+        useDeadLetters("dlq.t", true, Map.of("max.message.bytes", "1000", "cleanup.policy", "compact"));
+        produce(20);
+        a.fetch(500);
+
+        a.acknowledge(0, 19, REJECT);
+        awaitStartOffset(20);
+        assertEquals(20, deadLetters().size());
+        assertEquals(
+                "t-0@19 10 t,0,19,g,1,Offset rejected by client.", deadLetters().get(19));
+    }
+
+    @Test
+    void shouldNotSendItsOwnDeadLetterInACircle() throws IOException {
+        useDeadLetters("dlq.t", true, Map.of());
+        Header own = new Header("__dlq.errors.group", new byte[] {'g'});
+        for (int offset = 0; offset < 2; offset++) {
+            produce(0, 0, 0, new RecordBatchBuilder(Compression.NONE).append(1, null, new byte[1], own));
+            a.fetch(500);
+            a.acknowledge(offset, offset, REJECT);
+            awaitStartOffset(offset + 1);
+            // The first one was put back into an ordinary topic, and needs a new letter.
+            assertEquals(1, deadLetters().size());
+            broker.cluster
+                    .alter(ConfigEntity.topic("t"), stored -> Map.of(DeadLetterConfigs.GROUP_ENABLE, "true"))
+                    .join();
+        }
     }
 }

@@ -3,8 +3,10 @@ package io.barnabas.tests.groups;
 import static io.barnabas.tests.groups.GroupCluster.LIMIT;
 import static io.barnabas.tests.groups.GroupCluster.OFFSETS;
 import static io.barnabas.tests.integration.ClusterAdmin.get;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.tests.groups.ShareHistory.Position;
@@ -27,11 +29,14 @@ import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -196,6 +201,58 @@ class ShareGroupsIT {
     }
 
     @Test
+    void shouldWriteDeadLettersToATopicThatTakesThem() {
+        // Given: the leaders of the three partitions write to one broker
+        String group = "letters";
+        String topic = "dlq.letters";
+        Map<String, String> settings =
+                Map.of("errors.deadletterqueue.topic.name", topic, "errors.deadletterqueue.copy.record.enable", "true");
+        cluster.createTopic(topic, 1);
+        Throwable refusal = assertThrows(Throwable.class, () -> create(group, PARTITIONS, settings));
+        assertTrue(refusal.toString().contains("cannot take dead letters"), refusal::toString);
+        set(ConfigResource.Type.TOPIC, topic, Map.of("errors.deadletterqueue.group.enable", "true"));
+        create(group, PARTITIONS, settings);
+        try (KafkaProducer<String, String> producer = cluster.producer(Map.of("compression.type", "gzip"));
+                KafkaShareConsumer<String, String> consumer = open(group, group, Map.of())) {
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                ProducerRecord<String, String> record = new ProducerRecord<>(group, partition, "key", "job");
+                record.headers().add("colour", "red".getBytes(UTF_8));
+                var unused = producer.send(record);
+
+                // When
+                acknowledge(consumer, awaitOne(consumer, "job"), AcknowledgeType.REJECT);
+            }
+        }
+
+        // Then
+        Await.until("the records are archived", LIMIT, () -> lags(group).equals(List.of(0L, 0L, 0L)));
+        List<String> letters = new ArrayList<>();
+        try (KafkaConsumer<String, String> reader = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap(), "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            reader.assign(List.of(new TopicPartition(topic, 0)));
+            Await.until("the dead letters", LIMIT, () -> {
+                reader.poll(POLL).forEach(letter -> letters.add(describe(letter)));
+                return letters.size() >= PARTITIONS;
+            });
+        }
+        String expected = "key job colour:red __dlq.errors.topic:letters __dlq.errors.partition:P __dlq.errors.offset:0"
+                + " __dlq.errors.group:letters __dlq.errors.delivery.count:1 __dlq.errors.message:Offset rejected by client.";
+        assertEquals(
+                IntStream.range(0, PARTITIONS)
+                        .mapToObj(partition -> expected.replace(":P", ":" + partition))
+                        .toList(),
+                letters.stream().sorted().toList());
+    }
+
+    private static String describe(ConsumerRecord<String, String> record) {
+        List<String> words = new ArrayList<>(List.of(record.key(), record.value()));
+        record.headers().forEach(header -> words.add(header.key() + ":" + new String(header.value(), UTF_8)));
+        return String.join(" ", words);
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void shouldReportAnErrorWhenTheFeatureIsOff() {
         cluster.assertReportedWhenOff(FEATURE, clients());
@@ -286,13 +343,17 @@ class ShareGroupsIT {
     private static void create(String group, int partitions, Map<String, String> further) {
         Map<String, String> settings = new HashMap<>(further);
         settings.put("share.auto.offset.reset", "earliest");
+        set(ConfigResource.Type.GROUP, group, settings);
+        cluster.createTopic(group, partitions);
+    }
+
+    private static void set(ConfigResource.Type type, String name, Map<String, String> settings) {
         List<AlterConfigOp> changes = new ArrayList<>();
         settings.forEach(
                 (key, value) -> changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
         get(cluster.admin()
-                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))
+                .incrementalAlterConfigs(Map.of(new ConfigResource(type, name), changes))
                 .all());
-        cluster.createTopic(group, partitions);
     }
 
     private static KafkaShareConsumer<String, String> open(String group, String topic, Map<String, String> settings) {

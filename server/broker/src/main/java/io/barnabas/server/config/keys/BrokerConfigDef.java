@@ -20,6 +20,7 @@ public final class BrokerConfigDef {
             GroupConfigs.KEYS,
             ShareGroupConfigs.KEYS,
             ShareCoordinatorConfigs.KEYS,
+            DeadLetterConfigs.KEYS,
             OffsetsConfigs.KEYS,
             TransactionConfigs.KEYS,
             QuotaConfigs.KEYS,

@@ -6,10 +6,12 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerSecrets;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.Futures;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ public final class ConfigAlteration {
     private final Executor slowTasks;
     private final ConfigPolicy topicPolicy;
     private final ConfigPolicy brokerPolicy;
+    private final DeadLetterTopics deadLetterTopics;
 
     /**
      * @param secrets encrypts secrets before they are stored
@@ -45,7 +48,8 @@ public final class ConfigAlteration {
             BrokerSecrets secrets,
             Executor slowTasks,
             ConfigPolicy topicPolicy,
-            ConfigPolicy brokerPolicy) {
+            ConfigPolicy brokerPolicy,
+            DeadLetterTopics deadLetterTopics) {
         this.brokerId = brokerId;
         this.configStore = configStore;
         this.metadataCache = metadataCache;
@@ -53,6 +57,7 @@ public final class ConfigAlteration {
         this.slowTasks = slowTasks;
         this.topicPolicy = topicPolicy;
         this.brokerPolicy = brokerPolicy;
+        this.deadLetterTopics = deadLetterTopics;
     }
 
     /** The result of changing one resource. */
@@ -98,7 +103,7 @@ public final class ConfigAlteration {
             CompletableFuture<?> done;
             if (entity == null) {
                 done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
-            } else if (!isBroker(wanted) && topicPolicy == null) {
+            } else if (!isBroker(wanted) && topicPolicy == null && !changesDeadLetters(wanted)) {
                 done = alterDirectly(entity, wanted.change(), validateOnly);
             } else {
                 done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
@@ -147,6 +152,13 @@ public final class ConfigAlteration {
         return wanted.resourceType() == ConfigResourceType.BROKER.id();
     }
 
+    /** Other settings of a group can change while its dead-letter topic is unusable. */
+    private static boolean changesDeadLetters(Wanted wanted) {
+        return wanted.resourceType() == ConfigResourceType.GROUP.id()
+                && (wanted.requested().containsKey(DeadLetterConfigs.TOPIC_NAME)
+                        || wanted.requested().containsKey(DeadLetterConfigs.COPY_RECORD));
+    }
+
     private boolean isThisBroker(String name) {
         try {
             return Integer.parseInt(name) == brokerId;
@@ -183,6 +195,9 @@ public final class ConfigAlteration {
                             CompletableFuture<Void> accepted = policy == null
                                     ? CompletableFuture.completedFuture(null)
                                     : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed);
+                            if (changesDeadLetters(wanted)) {
+                                accepted = accepted.thenCompose(none -> deadLetterTopics.check(changed));
+                            }
                             return validateOnly
                                     ? accepted
                                     : accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));

@@ -26,6 +26,7 @@ import io.barnabas.server.replica.ProduceOperation;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.TransactionCheck;
 import io.barnabas.server.replica.TransactionVerifier;
+import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
 import io.barnabas.storage.validation.RecordValidationException;
@@ -107,7 +108,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
         operation.refuseIfNoProperTransaction(request.transactionalId());
-        if (Permissions.areChecked(context)) {
+        if (Permissions.areChecked(context) && !hasDeadLettersOfBroker(context, request)) {
             operation.refuseUnauthorized(request);
         }
         if (request.transactionalId() != null && verifies.getAsBoolean()) {
@@ -134,6 +135,13 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                                         .setBaseOffset(INVALID_OFFSET)
                                         .setLogAppendTimeMs(NO_TIMESTAMP)
                                         .setLogStartOffset(INVALID_OFFSET)))));
+    }
+
+    /** A broker may have no other permission than ClusterAction, which already lets it replace the leader of any partition. */
+    private static boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
+        return DeadLetterWriter.CLIENT_ID.equals(context.clientId())
+                && request.transactionalId() == null
+                && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
     /** Returns the error of the request as a whole, or NONE. */

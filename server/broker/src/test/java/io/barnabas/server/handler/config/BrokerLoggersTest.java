@@ -46,7 +46,7 @@ class BrokerLoggersTest {
             KafkaConfig.of(new TreeMap<>(Map.of("broker.id", "1", "zookeeper.connect", "localhost:2181")));
     private final BrokerConfigs configs = BrokerConfigs.of(config);
     private final ConfigAlteration alteration =
-            new ConfigAlteration(1, store, null, new BrokerSecrets(config), Runnable::run, null, null);
+            new ConfigAlteration(1, store, null, new BrokerSecrets(config), Runnable::run, null, null, null);
 
     @BeforeEach
     void setLevels() {

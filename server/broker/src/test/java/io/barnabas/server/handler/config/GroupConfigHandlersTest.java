@@ -33,6 +33,7 @@ import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +70,41 @@ class GroupConfigHandlersTest {
         assertEquals(
                 "INVALID_CONFIG share.delivery.count.limit must be in the range 2 to 10 inclusive.",
                 alter("g", Type.SET, "share.delivery.count.limit", "11"));
+    }
+
+    @Test
+    void shouldRefuseAnUnusableDeadLetterTopic() {
+        // Given
+        String name = "errors.deadletterqueue.topic.name";
+        String copy = "errors.deadletterqueue.copy.record.enable";
+        String enable = "errors.deadletterqueue.group.enable";
+        store.alter(ConfigEntity.topic("orders"), stored -> Map.of(enable, "true"));
+        store.alter(ConfigEntity.topic("dlq.a"), stored -> Map.of(enable, "true", "cleanup.policy", "compact"));
+        assertTrue(alter("g", Type.SET, name, "dlq.a").contains("share.version is below 2"));
+        store.alter(ConfigEntity.features(), stored -> Map.of("epoch", "1", "share.version", "2"));
+
+        // When and then
+        Map.of(
+                        "__consumer_offsets",
+                        "internal",
+                        "a/b",
+                        "invalid",
+                        "orders",
+                        "must begin with 'dlq.'",
+                        "dlq.b",
+                        "does not exist",
+                        "dlq.a",
+                        "compacted")
+                .forEach((topic, reason) -> assertTrue(
+                        alter("g", Type.SET, name, topic).matches("INVALID_CONFIG .*" + reason + ".*"), topic));
+        assertEquals(Map.of(), stored());
+        assertEquals("NONE null", alter("g", Type.SET, copy, "true"));
+        assertEquals("NONE null", alter("g", Type.SET, name, "dlq.a"));
+        assertTrue(alter("g", Type.DELETE, copy, null).contains("compacted"));
+
+        store.alter(ConfigEntity.topic("dlq.a"), stored -> Map.of());
+        assertEquals("NONE null", alter("g", Type.SET, SESSION, "50000"));
+        assertEquals("NONE null", alter("g", Type.DELETE, name, null));
     }
 
     @Test
@@ -217,7 +253,15 @@ class GroupConfigHandlersTest {
     }
 
     private ConfigAlteration alteration() {
-        return new ConfigAlteration(1, store, null, new BrokerSecrets(config), Runnable::run, policy, null);
+        return new ConfigAlteration(
+                1,
+                store,
+                null,
+                new BrokerSecrets(config),
+                Runnable::run,
+                policy,
+                null,
+                new DeadLetterTopics(() -> config, new MetadataCache(), store));
     }
 
     private String alter(String group, Type type, String name, String value) {

@@ -7,6 +7,8 @@ import java.util.Set;
 final class Kafka4Keys {
     /** The type, default and importance of each new or changed key, and whether it is internal. */
     static final Map<String, String> DEFINITIONS = Map.ofEntries(
+            Map.entry("errors.deadletterqueue.auto.create.topics.enable", "BOOLEAN false MEDIUM false"),
+            Map.entry("errors.deadletterqueue.topic.name.prefix", "STRING dlq. MEDIUM false"),
             Map.entry("group.consumer.assignment.interval.ms", "INT 1000 MEDIUM false"),
             Map.entry("group.consumer.assignors", "LIST [uniform, range] MEDIUM false"),
             Map.entry("group.consumer.max.assignment.interval.ms", "INT 15000 MEDIUM false"),
@@ -38,6 +40,8 @@ final class Kafka4Keys {
 
     /** The keys that 3.9.2 does not have, and those for which it accepts other values. */
     static final Set<String> WITH_OTHER_VALUES = Set.of(
+            "errors.deadletterqueue.auto.create.topics.enable",
+            "errors.deadletterqueue.topic.name.prefix",
             "group.consumer.assignment.interval.ms",
             "group.consumer.assignors",
             "group.consumer.max.assignment.interval.ms",
