@@ -4,6 +4,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessions;
@@ -75,7 +76,12 @@ public final class CoreHandlers {
         ReplicaManager replicas = services.replicaManager();
         KafkaConfig config = services.config();
         return List.of(
-                new ProduceHandler(replicas, services.transactionVerifier(), services::verifiesTransactions, schemaIds),
+                new ProduceHandler(
+                        replicas,
+                        services.transactionVerifier(),
+                        services::verifiesTransactions,
+                        schemaIds,
+                        config.get(DeadLetterConfigs.TOPIC_NAME_PREFIX)),
                 new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
                 new ListOffsetsHandler(replicas),
                 new DeleteRecordsHandler(replicas),

@@ -14,15 +14,20 @@ import io.barnabas.common.message.ConsumerGroupHeartbeatResponseData;
 import io.barnabas.common.message.DeleteShareGroupOffsetsRequestData;
 import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData;
 import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData;
+import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ShareGroupDescribeRequestData;
 import io.barnabas.common.message.ShareGroupHeartbeatRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.network.SocketServerTest;
+import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,6 +225,33 @@ class Kafka4GroupHandlersTest {
                 .setSubscribedTopicNames(List.of("t"));
         assertNull(sendOn(2, join).closeReason);
         assertNotNull(sendOn(1, join).closeReason);
+    }
+
+    @Test
+    void shouldLetBrokersWriteOnlyToDeadLetterTopics() {
+        // Given
+        broker.cluster.create("dlq.t", 1);
+
+        for (String topic : List.of("t", "dlq.t")) {
+            // When
+            RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+            batch.append(0, (ByteBuffer) null, ByteBuffer.allocate(1));
+            ProduceRequestData request = new ProduceRequestData().setAcks((short) 1);
+            request.topicData()
+                    .add(new ProduceRequestData.TopicProduceData()
+                            .setName(topic)
+                            .setPartitionData(
+                                    List.of(new ProduceRequestData.PartitionProduceData().setRecords(batch.build()))));
+            FakeContext context =
+                    new FakeContext(ApiKeys.PRODUCE, 9).authorizedBy(new NamedClient("cluster_ClusterAction"));
+            context.clientId(DeadLetterWriter.CLIENT_ID);
+            ApiMessage response = context.handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request)
+                    .awaited()
+                    .response();
+
+            // Then
+            assertEquals(topic.equals("t") ? Errors.TOPIC_AUTHORIZATION_FAILED : Errors.NONE, firstError(response));
+        }
     }
 
     @Test

@@ -50,17 +50,21 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     private final TransactionVerifier verifier;
     private final BooleanSupplier verifies;
     private final SchemaIds schemaIds;
+    private final String deadLetterPrefix;
 
     /**
      * @param verifier asks coordinators about transactions
      * @param verifies transaction.partition.verification.enable, now
      * @param schemaIds for topics that demand records with schemas
+     * @param deadLetterPrefix errors.deadletterqueue.topic.name.prefix
      */
     public ProduceHandler(
             ReplicaManager replicaManager,
             TransactionVerifier verifier,
             BooleanSupplier verifies,
-            SchemaIds schemaIds) {
+            SchemaIds schemaIds,
+            String deadLetterPrefix) {
+        this.deadLetterPrefix = deadLetterPrefix;
         this.replicaManager = replicaManager;
         this.verifier = verifier;
         this.verifies = verifies;
@@ -137,10 +141,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                                         .setLogStartOffset(INVALID_OFFSET)))));
     }
 
-    /** A broker may have no other permission than ClusterAction, which already lets it replace the leader of any partition. */
-    private static boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
+    /** A broker may have no other permission than ClusterAction. That lets it write only to topics with the prefix. */
+    private boolean hasDeadLettersOfBroker(RequestContext context, ProduceRequestData request) {
         return DeadLetterWriter.CLIENT_ID.equals(context.clientId())
                 && request.transactionalId() == null
+                && request.topicData().stream().allMatch(topic -> topic.name().startsWith(deadLetterPrefix))
                 && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
