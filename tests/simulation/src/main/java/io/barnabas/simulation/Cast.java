@@ -29,6 +29,7 @@ final class Cast {
     private final List<SimApplication> processors = new ArrayList<>();
     private final List<Supervisor<?>> members = new ArrayList<>();
     private ConsumerCast consumerCast;
+    private ShareCast shareCast;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
     private SimAudience audience;
@@ -74,6 +75,12 @@ final class Cast {
     void addMembers() {
         consumerCast = new ConsumerCast(cluster, nodes, READERS, plain);
         members.addAll(consumerCast.supervisors());
+    }
+
+    /** Adds a share group that reads these partitions. */
+    void addShareGroup(List<TopicPartition> partitions) {
+        shareCast = new ShareCast(cluster, nodes, partitions);
+        members.addAll(shareCast.supervisors());
     }
 
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
@@ -138,6 +145,7 @@ final class Cast {
         // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());
+            missing.addAll(shareCast == null ? List.of() : shareCast.missing());
         }
         return missing;
     }

@@ -1,5 +1,7 @@
 package io.barnabas.simulation;
 
+import java.util.EnumSet;
+import java.util.Set;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.record.MemoryRecords;
@@ -15,13 +17,16 @@ import java.util.List;
  * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
  * arrives after its retry or after the end of its transaction. Chance alone would almost never choose the worst moment,
  * so a late request arrives together with the next transaction marker, at a broker that is busy for a while.
- * A heartbeat of KIP-848 can be late too, and then arrives after later ones of its member.
+ * The requests of Kafka 4's groups can be late too, and then arrive after later ones of their member.
  */
 final class LateRequests {
     private static final int STALLS_ONE_IN = 40;
     private static final int STALLS_IN_TRANSACTION_ONE_IN = 8;
     private static final int MAX_STALL_MS = 6_000;
     private static final int MAX_BUSY_NS = 400_000_000;
+
+    private static final Set<ApiKeys> LATE_APIS = EnumSet.of(
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
 
     private final SimNetwork network;
     private final EventQueue queue;
@@ -61,8 +66,7 @@ final class LateRequests {
     /** Prefers a batch that can find its transaction open already. */
     private boolean stalls(Frame frame) {
         if (frame.apiKey() != ApiKeys.PRODUCE.id) {
-            return frame.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT.id
-                    && queue.random().nextInt(STALLS_ONE_IN) == 0;
+            return LATE_APIS.contains(ApiKeys.forId(frame.apiKey())) && queue.random().nextInt(STALLS_ONE_IN) == 0;
         }
         var request = (ProduceRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         var records = (MemoryRecords)

@@ -1,5 +1,6 @@
 package io.barnabas.simulation;
 
+import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
@@ -31,6 +32,7 @@ public final class Scenario {
     private final boolean calm;
     private final boolean transactional;
     private final boolean hasMembers;
+    private final boolean hasShareGroup;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -41,10 +43,14 @@ public final class Scenario {
         this.transactional = Math.floorMod(seed, 2L) == 0;
         Map<String, String> settings = new TreeMap<>(hooks.settings());
         // Kafka 4's groups are off with the old protocols.
-        this.hasMembers = Math.floorMod(seed, 4L) == 3 && !settings.containsKey("inter.broker.protocol.version");
-        if (hasMembers) {
-            // The conversion of a group is one batch, which does not fit into the smallest segments.
+        boolean offered = !settings.containsKey("inter.broker.protocol.version");
+        this.hasMembers = offered && Math.floorMod(seed, 4L) == 3;
+        this.hasShareGroup = offered && Math.floorMod(seed, 4L) == 0;
+        if (hasMembers || hasShareGroup) {
+            // The conversion of a group and a snapshot of a share partition do not fit into the smallest segments.
             settings.putIfAbsent("log.segment.bytes", Integer.toString(2_048 << Math.floorMod(seed, 3)));
+        }
+        if (hasMembers) {
             // A replica that is away for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
         }
@@ -167,6 +173,14 @@ public final class Scenario {
         }
         if (hasMembers) {
             cast.addMembers();
+        }
+        if (hasShareGroup) {
+            if (random.nextBoolean()) {
+                topic(ShareGroup.DEAD_LETTERS, 1);
+            }
+            cast.addShareGroup(partitions("results", 2));
+            admin.move("results", 2);
+            admin.move("__share_group_state", 2);
         }
         cast.start(calm);
     }

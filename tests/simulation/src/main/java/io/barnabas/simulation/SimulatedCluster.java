@@ -1,5 +1,6 @@
 package io.barnabas.simulation;
 
+import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.Witnesses;
@@ -65,6 +66,19 @@ public final class SimulatedCluster {
         settings.put("group.consumer.min.heartbeat.interval.ms", "100");
         settings.put("group.consumer.heartbeat.interval.ms", "500");
         settings.put("group.consumer.assignment.interval.ms", "200");
+        settings.put("group.share.min.session.timeout.ms", "1000");
+        settings.put("group.share.session.timeout.ms", "4000");
+        settings.put("group.share.min.heartbeat.interval.ms", "100");
+        settings.put("group.share.heartbeat.interval.ms", "500");
+        settings.put("group.share.assignment.interval.ms", "200");
+        settings.put("group.share.min.record.lock.duration.ms", "1000");
+        settings.put("group.share.record.lock.duration.ms", Integer.toString(ShareGroup.LOCK_MS));
+        settings.put("group.share.delivery.count.limit", Integer.toString(ShareGroup.MAX_DELIVERIES));
+        settings.put("group.share.partition.max.record.locks", "100");
+        settings.put("share.coordinator.state.topic.num.partitions", "2");
+        settings.put("share.coordinator.snapshot.update.records.per.snapshot", "10");
+        settings.put("share.coordinator.state.topic.prune.interval.ms", "1500");
+        settings.put("share.coordinator.cold.partition.snapshot.interval.ms", "2000");
         settings.put("auto.create.topics.enable", "false");
         settings.put("zookeeper.session.timeout.ms", Integer.toString(SimZooKeeper.SESSION_TIMEOUT_MS));
         settings.put("replica.lag.time.max.ms", "4000");

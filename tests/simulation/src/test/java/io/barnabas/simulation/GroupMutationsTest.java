@@ -1,5 +1,7 @@
 package io.barnabas.simulation;
 
+import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.common.message.ShareAcknowledgeRequestData;
 import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.protocol.ApiKeys;
@@ -35,6 +37,54 @@ class GroupMutationsTest {
             request.setGenerationIdOrMemberEpoch(
                     newest.merge(request.memberId(), request.generationIdOrMemberEpoch(), Math::max));
         }));
+    }
+
+    private static void expectWithShareGroup(String invariant, Hooks hooks) {
+        Mutations.expect(invariant, hooks, 4, 4);
+    }
+
+    private static Hooks setting(String name, int value) {
+        return new Hooks() {
+            @Override
+            public Map<String, String> settings() {
+                return Map.of(name, Integer.toString(value));
+            }
+        };
+    }
+
+    /** Replaces one type of acknowledgement with another. */
+    private static Hooks acknowledgements(AcknowledgeType sent, AcknowledgeType applied) {
+        return Mutations.handler(ApiKeys.SHARE_ACKNOWLEDGE, request -> ((ShareAcknowledgeRequestData) request)
+                .topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .flatMap(partition -> partition.acknowledgementBatches().stream())
+                        .filter(batch -> batch.acknowledgeTypes().get(0) == sent.ordinal())
+                        .forEach(batch -> batch.setAcknowledgeTypes(List.of((byte) applied.ordinal()))));
+    }
+
+    @Test
+    void shouldNoticeLocksThatEndTooEarly() {
+        expectWithShareGroup("OneLockPerRecord", setting("group.share.record.lock.duration.ms", 1_000));
+    }
+
+    @Test
+    void shouldNoticeTooManyDeliveries() {
+        expectWithShareGroup("DeliveriesAreLimited", setting("group.share.delivery.count.limit", 5));
+    }
+
+    @Test
+    void shouldNoticeRecordsThatAreGivenUpTooEarly() {
+        expectWithShareGroup("NoRecordIsDropped", setting("group.share.delivery.count.limit", 3));
+    }
+
+    @Test
+    void shouldNoticeAnAcceptThatIsConfirmedAndForgotten() {
+        expectWithShareGroup("ConfirmedMeansStored", acknowledgements(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE));
+    }
+
+    @Test
+    void shouldNoticeARejectedRecordWithoutADeadLetter() {
+        expectWithShareGroup("DeadLettersAreWritten", acknowledgements(AcknowledgeType.REJECT, AcknowledgeType.GAP));
     }
 
     @Test

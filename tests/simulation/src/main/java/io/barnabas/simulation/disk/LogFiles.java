@@ -1,5 +1,6 @@
 package io.barnabas.simulation.disk;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordBatch;
@@ -107,6 +108,11 @@ public final class LogFiles {
 
     public TopicPartition topicPartition() {
         return topicPartition;
+    }
+
+    /** Whether the log deletes its oldest records. Only those of the share coordinators do. */
+    public boolean isPruned() {
+        return topicPartition.topic().equals(InternalTopics.SHARE_GROUP_STATE);
     }
 
     /** The id that the log had when it was last open. */

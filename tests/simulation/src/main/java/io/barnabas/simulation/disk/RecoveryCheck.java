@@ -36,10 +36,12 @@ final class RecoveryCheck {
         if (bytes != log.size()) {
             return "it has " + log.size() + " bytes, but only " + bytes + " of them are valid batches";
         }
+        // The epochs of pruned records are dropped at once. The new start offset is written later, and a crash can lose it.
+        var epochs = log.leaderEpochCache().epochEntries();
+        long checkedFrom = files.isPruned() && !epochs.isEmpty() ? epochs.get(0).startOffset() : 0;
         for (StoredBatch batch : batches) {
-            if (log.epochForOffset(batch.baseOffset()) != batch.leaderEpoch()) {
-                return "it has " + batch + ", but the epochs "
-                        + log.leaderEpochCache().epochEntries();
+            if (batch.baseOffset() >= checkedFrom && log.epochForOffset(batch.baseOffset()) != batch.leaderEpoch()) {
+                return "it has " + batch + ", but the epochs " + epochs;
             }
         }
         try {

@@ -54,6 +54,13 @@ public final class Checker {
         histories.store().observe(this::onWrites);
     }
 
+    /** Adds the rules of the only share group, which reads this topic. */
+    public ShareGroup addShareGroup(String topic, boolean committedOnly) {
+        ShareGroup group = new ShareGroup(histories, queue, topic, committedOnly);
+        invariants.add(group);
+        return group;
+    }
+
     private void onWrites(List<Write> writes) {
         try {
             invariants.forEach(invariant -> invariant.onWrites(writes));

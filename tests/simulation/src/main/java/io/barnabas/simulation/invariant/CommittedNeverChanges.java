@@ -1,5 +1,6 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.partition.Replica;
 import io.barnabas.simulation.disk.StoredBatch;
 
 /** Checks that all replicas have the same records at the same offsets below the high watermark. */
@@ -8,9 +9,10 @@ final class CommittedNeverChanges extends Invariant {
         super(histories);
     }
 
-    /** Only compaction may leave a gap between the end of a batch and the next batch. */
+    /** Only compaction and pruning may leave a gap between the end of a batch and the next batch. */
     void checkFollows(Replica replica, StoredBatch batch, long endBefore) {
-        if (batch.baseOffset() > endBefore && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
+        long start = replica.log().files().isPruned() ? replica.log().logStartOffset() : 0;
+        if (batch.baseOffset() > Math.max(endBefore, start) && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
             violated("the " + replica + " has no records between offset " + endBefore + " and " + batch);
         }
     }

@@ -228,7 +228,7 @@ public final class Histories {
                         && state.isr().size() == assignment.replicas().size();
                 if (!led || assignment.isBeingReassigned()) {
                     missing.add(history + " has " + state + " for " + assignment);
-                } else if (!leads(state.leader(), history, state.leaderEpoch())) {
+                } else if (ledEpoch(state.leader(), history.partition) != state.leaderEpoch()) {
                     missing.add("broker " + state.leader() + " does not lead " + history);
                 }
             });
@@ -239,16 +239,17 @@ public final class Histories {
         return missing;
     }
 
-    private boolean leads(int brokerId, PartitionHistory history, int leaderEpoch) {
+    /** Returns the leader epoch in which a broker thinks that it leads a partition, or -1. */
+    int ledEpoch(int brokerId, TopicPartition led) {
         SimBroker broker = brokers.get(brokerId);
-        boolean[] leads = new boolean[1];
+        int[] epoch = {-1};
         if (broker.isServing()) {
             broker.broker().replicaManager().forEachPartition(partition -> {
-                if (partition.topicPartition().equals(history.partition)) {
-                    leads[0] = partition.state() instanceof Leader leader && leader.leaderEpoch() == leaderEpoch;
+                if (partition.topicPartition().equals(led) && partition.state() instanceof Leader leader) {
+                    epoch[0] = leader.leaderEpoch();
                 }
             });
         }
-        return leads[0];
+        return epoch[0];
     }
 }

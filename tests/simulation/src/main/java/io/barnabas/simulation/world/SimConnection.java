@@ -44,6 +44,10 @@ public final class SimConnection {
         return !closedAtServer;
     }
 
+    public SimProcess client() {
+        return client;
+    }
+
     public int clientNode() {
         return client.node();
     }
@@ -72,6 +76,7 @@ public final class SimConnection {
     }
 
     public void toClient(String what, Frame frame) {
+        network.onResponding(this, frame);
         back.send(what, () -> clientEnd.onFrame(frame));
     }
 

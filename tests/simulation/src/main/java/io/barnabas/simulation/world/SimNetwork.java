@@ -23,6 +23,7 @@ public final class SimNetwork {
     private final Set<SimConnection> connections = new LinkedHashSet<>();
     private final Set<Wire> holding = new LinkedHashSet<>();
     private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
+    private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
 
     private record Listening(SimProcess process, Acceptor acceptor, Reader reader) {}
 
@@ -127,6 +128,15 @@ public final class SimNetwork {
     /** Shows every request to the observer before it is sent. Replaces the previous observer. */
     public void observeRequests(BiConsumer<SimConnection, Frame> observer) {
         requestObserver = observer;
+    }
+
+    /** The observer sees each response as it leaves its server, also one that never arrives. */
+    public void observeResponses(BiConsumer<SimConnection, Frame> newObserver) {
+        responseObserver = newObserver;
+    }
+
+    void onResponding(SimConnection connection, Frame frame) {
+        responseObserver.accept(connection, frame);
     }
 
     void onSending(SimConnection connection, Frame frame) {

@@ -1,0 +1,11 @@
+package io.barnabas.simulation.client;
+
+import java.util.Map;
+import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.common.TopicPartition;
+/**
+ * What the members of a share group have in common.
+ *
+ * @param partitions all of the one topic that they subscribe to
+ */
+public record ShareJob(String group, String topic, Map<PartitionId, TopicPartition> partitions, ShareWitness witness) {}
