@@ -43,6 +43,8 @@ public final class ShareSessions {
     /**
      * Opens a session with these partitions. If the member has one, it keeps its locks.
      *
+     * @return null if the member has a session on a newer connection. This request is late then, and the end of its abandoned
+     *     connection would release the records that the member is working on
      * @throws ApiException SHARE_SESSION_LIMIT_REACHED
      */
     public ShareSession open(Member member, Set<PartitionId> partitions, RequestContext context) {
@@ -50,6 +52,10 @@ public final class ShareSessions {
         ShareSession session;
         boolean isNewConnection;
         synchronized (this) {
+            ShareSession known = sessions.get(member);
+            if (known != null && known.connectionNumber > connection) {
+                return null;
+            }
             session = open(member, partitions);
             session.connectionNumber = connection;
             isNewConnection = watchedConnections.add(connection);

@@ -1,5 +1,6 @@
 package io.barnabas.server.handler;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static io.barnabas.server.handler.ShareClient.describe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -528,6 +529,18 @@ class ShareDeliveryTest {
         for (String expected : List.of("0-0x1", "0-1x1", "1-1x1", "2-3x1")) {
             assertEquals(expected, describe(a.send(a.fetchRequest(1, 0, 1))));
         }
+    }
+
+    @Test
+    void shouldNotLetALateRequestMoveASessionToAnAbandonedConnection() {
+        produce(10);
+        ShareClient abandoned = client("c");
+        ShareClient current = client("c");
+        assertEquals("0-9x1", current.fetch(500));
+
+        assertNotNull(abandoned.send(abandoned.fetchRequest(500, 0)).awaited().closeReason);
+        abandoned.disconnect();
+        assertEquals(Errors.NONE, current.acknowledge(0, 9, ACCEPT));
     }
 
     @Test

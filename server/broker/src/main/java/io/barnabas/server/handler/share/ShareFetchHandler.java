@@ -84,6 +84,10 @@ public final class ShareFetchHandler implements RequestHandler<ShareFetchRequest
                     context.executor(), () -> context.fail(e), Math.min(request.maxWaitMs(), MAX_REFUSAL_DELAY_MS));
             return;
         }
+        if (session == null) {
+            context.closeConnection("its member has opened a share session on a newer one");
+            return;
+        }
         boolean closes = request.shareSessionEpoch() == ShareSessions.CLOSE;
         Map<PartitionId, SharePartition> fetched = closes ? Map.of() : session.partitions();
         List<PartitionResult> results = resultsOf(fetched, named);
