@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -77,11 +78,18 @@ public final class ClusterFeatures implements ConfigChangeListener {
     /** Call once, when this broker is registered. */
     public void start(Groups groups) {
         coordination.configStore().addListener(this);
+        AtomicReference<Set<Integer>> brokerIds = new AtomicReference<>(Set.of());
         metadata.addListener((image, delta) -> {
             if (delta.hasBrokerChanges()) {
+                // Only a broker that joins can endanger groups. So a failover causes no reads in the store.
+                boolean joined = !brokerIds
+                        .getAndSet(image.brokers().keySet())
+                        .containsAll(image.brokers().keySet());
                 scheduler.execute(() -> {
                     check();
-                    warnOfObstacles(groups);
+                    if (joined) {
+                        warnOfObstacles(groups);
+                    }
                 });
             }
         });

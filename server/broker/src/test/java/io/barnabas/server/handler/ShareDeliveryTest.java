@@ -1,8 +1,8 @@
 package io.barnabas.server.handler;
 
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static io.barnabas.server.handler.ShareClient.describe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
