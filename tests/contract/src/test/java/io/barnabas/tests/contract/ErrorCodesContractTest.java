@@ -36,12 +36,18 @@ class ErrorCodesContractTest {
         return ApiKeys.zkBrokerApis().stream().filter(api -> !NOT_RANDOM.contains(api) && !DIFFERENT.contains(api));
     }
 
+    /** Kafka 3.9 does not know the errors that we have from Kafka 4. */
+    private static String nameInRelease(Errors error) {
+        return (Release.errors().contains(error) ? error : Errors.UNKNOWN_SERVER_ERROR).name();
+    }
+
     @ParameterizedTest
     @MethodSource("apis")
     void shouldCountTheErrorsThatKafkaCounts(ApiKeys api) {
         for (int round = 0; round < ROUNDS; round++) {
             // Given
-            short version = api.latestVersion();
+            short version =
+                    org.apache.kafka.common.protocol.ApiKeys.forId(api.id).latestVersion(true);
             Class<?> type = ApiMessages.newResponse(api).getClass();
             ApiMessage response =
                     new RandomMessages(round).fill(OurMessages.create(type), KafkaMessages.schema(type, version));
@@ -53,7 +59,7 @@ class ErrorCodesContractTest {
             // When
             Map<String, Integer> counted = new TreeMap<>();
             response.errorCodes(
-                    version, code -> counted.merge(Errors.forCode((short) code).name(), 1, Integer::sum));
+                    version, code -> counted.merge(nameInRelease(Errors.forCode((short) code)), 1, Integer::sum));
 
             // Then
             Map<String, Integer> expected = new TreeMap<>();

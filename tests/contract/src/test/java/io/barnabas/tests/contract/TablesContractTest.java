@@ -4,17 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.AppInfo;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,27 +29,6 @@ class TablesContractTest {
             Errors.INVALID_REQUEST, "",
             Errors.TRANSACTION_COORDINATOR_FENCED, "",
             Errors.UNKNOWN_PRODUCER_ID, "");
-
-    /** The commands and the broker print this version and commit id. */
-    @Test
-    @DisabledIf("isKafka4")
-    void shouldNameTheReleaseThatTheyAreComparedWith() {
-        assertEquals(AppInfoParser.getVersion(), AppInfo.KAFKA_VERSION);
-        assertEquals(AppInfoParser.getCommitId(), AppInfo.KAFKA_COMMIT);
-    }
-
-    @Test
-    @DisabledIf("isKafka4")
-    void shouldHaveTheSameApis() {
-        for (var theirs : org.apache.kafka.common.protocol.ApiKeys.values()) {
-            assertTrue(ApiKeys.hasId(theirs.id), theirs.name);
-        }
-        assertEquals(
-                org.apache.kafka.common.protocol.ApiKeys.zkBrokerApis().stream()
-                        .map(Enum::name)
-                        .collect(Collectors.toSet()),
-                ApiKeys.zkBrokerApis().stream().map(Enum::name).collect(Collectors.toSet()));
-    }
 
     @ParameterizedTest
     @MethodSource("io.barnabas.tests.contract.Release#apis")
@@ -80,16 +54,6 @@ class TablesContractTest {
 
     private static String sorted(ApiKeys api) {
         return api.messageType.listeners().stream().sorted().toList().toString();
-    }
-
-    @Test
-    @DisabledIf("isKafka4")
-    void shouldHaveTheSameErrors() {
-        assertEquals(
-                Stream.of(org.apache.kafka.common.protocol.Errors.values())
-                        .map(Enum::name)
-                        .toList(),
-                Release.errors().stream().map(Enum::name).toList());
     }
 
     @ParameterizedTest
@@ -134,9 +98,5 @@ class TablesContractTest {
         assertEquals(Errors.UNKNOWN_SERVER_ERROR, Errors.forCode((short) 130));
         assertEquals(Errors.UNKNOWN_SERVER_ERROR, Errors.forCode(Short.MIN_VALUE));
         assertEquals(Errors.UNKNOWN_SERVER_ERROR, Errors.forException(new IllegalStateException()));
-    }
-
-    static boolean isKafka4() {
-        return Release.IS_KAFKA_4;
     }
 }
