@@ -1,7 +1,5 @@
 package io.barnabas.simulation;
 
-import java.util.EnumSet;
-import java.util.Set;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.record.MemoryRecords;
@@ -11,7 +9,9 @@ import io.barnabas.simulation.world.Frame;
 import io.barnabas.simulation.world.SimConnection;
 import io.barnabas.simulation.world.SimNetwork;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
@@ -26,7 +26,10 @@ final class LateRequests {
     private static final int MAX_BUSY_NS = 400_000_000;
 
     private static final Set<ApiKeys> LATE_APIS = EnumSet.of(
-            ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            ApiKeys.SHARE_GROUP_HEARTBEAT,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE);
 
     private final SimNetwork network;
     private final EventQueue queue;
@@ -66,7 +69,8 @@ final class LateRequests {
     /** Prefers a batch that can find its transaction open already. */
     private boolean stalls(Frame frame) {
         if (frame.apiKey() != ApiKeys.PRODUCE.id) {
-            return LATE_APIS.contains(ApiKeys.forId(frame.apiKey())) && queue.random().nextInt(STALLS_ONE_IN) == 0;
+            return LATE_APIS.contains(ApiKeys.forId(frame.apiKey()))
+                    && queue.random().nextInt(STALLS_ONE_IN) == 0;
         }
         var request = (ProduceRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         var records = (MemoryRecords)

@@ -1,10 +1,10 @@
 package io.barnabas.simulation;
 
-import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,19 @@
 package io.barnabas.simulation;
 
-import java.util.ArrayList;
-import io.barnabas.metadata.ConfigEntity;
-import java.util.function.IntSupplier;
-import java.util.List;
-import java.util.Map;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.coordinator.common.PartitionId;
-import io.barnabas.simulation.invariant.ShareGroup;
-import io.barnabas.simulation.client.ShareJob;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.simulation.broker.SimBroker;
+import io.barnabas.simulation.client.ShareJob;
 import io.barnabas.simulation.client.SimShareMember;
 import io.barnabas.simulation.client.Supervisor;
-import io.barnabas.common.TopicPartition;
+import io.barnabas.simulation.invariant.ShareGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
+
 /** The share group of a scenario. Its three members read the two partitions that the transactions write. */
 final class ShareCast {
     private static final String GROUP = "workers";
@@ -34,7 +35,10 @@ final class ShareCast {
             settings.put("share.auto.offset.reset", "earliest");
         }
         if (cluster.histories().topics().containsKey(ShareGroup.DEAD_LETTERS)) {
-            configure(cluster, ConfigEntity.topic(ShareGroup.DEAD_LETTERS), Map.of("errors.deadletterqueue.group.enable", "true"));
+            configure(
+                    cluster,
+                    ConfigEntity.topic(ShareGroup.DEAD_LETTERS),
+                    Map.of("errors.deadletterqueue.group.enable", "true"));
             settings.put("errors.deadletterqueue.topic.name", ShareGroup.DEAD_LETTERS);
         }
         configure(cluster, ConfigEntity.group(GROUP), settings);

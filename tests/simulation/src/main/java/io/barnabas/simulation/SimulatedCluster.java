@@ -1,6 +1,5 @@
 package io.barnabas.simulation;
 
-import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.Witnesses;
@@ -9,6 +8,7 @@ import io.barnabas.simulation.invariant.ClientWitness;
 import io.barnabas.simulation.invariant.CompactedKeepsTheNewest;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.InvariantViolation;
+import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.invariant.TransactionalWitness;
 import io.barnabas.simulation.invariant.Transactions;
 import io.barnabas.simulation.store.SimZooKeeper;

@@ -1,8 +1,9 @@
 package io.barnabas.simulation.client;
 
-import java.util.Map;
-import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.coordinator.common.PartitionId;
+import java.util.Map;
+
 /**
  * What the members of a share group have in common.
  *

@@ -1,10 +1,11 @@
 package io.barnabas.simulation.client;
 
-import io.barnabas.partition.share.AcknowledgeType;
-import java.util.function.Consumer;
-import java.util.Map;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.partition.share.AcknowledgeType;
+import java.util.Map;
+import java.util.function.Consumer;
+
 /** Observes what the members of a share group get and acknowledge. */
 public interface ShareWitness {
     /** One record of a partition. */

@@ -1,24 +1,23 @@
 package io.barnabas.simulation.client;
 
-import io.barnabas.common.protocol.ApiMessage;
-import java.util.function.BooleanSupplier;
-import io.barnabas.common.protocol.Errors;
-import io.barnabas.partition.Leader;
-import java.util.List;
-import java.util.Map;
-import io.barnabas.coordinator.common.PartitionId;
-import java.util.Set;
 import io.barnabas.common.message.ShareGroupHeartbeatRequestData;
 import io.barnabas.common.message.ShareGroupHeartbeatResponseData;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.partition.Leader;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
 /** A share consumer (KIP-932). It sends heartbeats to the coordinator, and has a session with each leader of its partitions. */
 public final class SimShareMember extends SimClient implements Supervisor.Life {
     private static final int VERSION = 1;
-
-
 
     private final ShareJob job;
     private final CoordinatorCalls calls;
@@ -97,7 +96,8 @@ public final class SimShareMember extends SimClient implements Supervisor.Life {
             Leader leader = leader(job.partitions().get(partition));
             needsMetadata |= leader == null;
             if (leader != null) {
-                byLeader.computeIfAbsent(leader.brokerId(), id -> new TreeSet<>()).add(partition);
+                byLeader.computeIfAbsent(leader.brokerId(), id -> new TreeSet<>())
+                        .add(partition);
                 sessions.computeIfAbsent(
                         leader.brokerId(), id -> new SimShareSession(this, job, id, () -> needsMetadata = true));
             }

@@ -1,28 +1,28 @@
 package io.barnabas.simulation.client;
 
-import io.barnabas.partition.share.AcknowledgeType;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import io.barnabas.common.protocol.Errors;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.coordinator.common.PartitionId;
-import java.util.Random;
-import io.barnabas.common.record.RecordBatch;
-import java.util.Set;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ShareAcknowledgeRequestData;
 import io.barnabas.common.message.ShareAcknowledgeResponseData;
 import io.barnabas.common.message.ShareFetchRequestData;
 import io.barnabas.common.message.ShareFetchResponseData;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.simulation.client.ShareWitness.Item;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
-import io.barnabas.common.TopicPartition;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.barnabas.common.record.Record;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import io.barnabas.simulation.client.ShareWitness.Item;
 
 /** The session of a share consumer with one broker. One request is in flight at a time. */
 final class SimShareSession {
@@ -106,8 +106,10 @@ final class SimShareSession {
     private <T> List<T> batches(
             Map<Item, AcknowledgeType> verdicts, PartitionId partition, BiFunction<Long, List<Byte>, T> batch) {
         return verdicts.entrySet().stream()
-                .filter(each -> each.getKey().partition().equals(job.partitions().get(partition)))
-                .map(each -> batch.apply(each.getKey().offset(), List.of((byte) each.getValue().ordinal())))
+                .filter(each ->
+                        each.getKey().partition().equals(job.partitions().get(partition)))
+                .map(each -> batch.apply(
+                        each.getKey().offset(), List.of((byte) each.getValue().ordinal())))
                 .toList();
     }
 
@@ -122,8 +124,8 @@ final class SimShareSession {
         for (PartitionId id : named) {
             var partition = new ShareAcknowledgeRequestData.AcknowledgePartition()
                     .setPartitionIndex(id.index())
-                    .setAcknowledgementBatches(
-                            batches(verdicts, id, (offset, types) -> new ShareAcknowledgeRequestData.AcknowledgementBatch()
+                    .setAcknowledgementBatches(batches(
+                            verdicts, id, (offset, types) -> new ShareAcknowledgeRequestData.AcknowledgementBatch()
                                     .setFirstOffset(offset)
                                     .setLastOffset(offset)
                                     .setAcknowledgeTypes(types)));
@@ -160,8 +162,8 @@ final class SimShareSession {
                 .setMaxRecords(1 + random.nextInt(20))
                 .setBatchSize(1 + random.nextInt(10))
                 .setShareAcquireMode((byte) random.nextInt(2))
-                .setForgottenTopicsData(PartitionId.toTopics(
-                        forgotten, (id, indexes) -> new ShareFetchRequestData.ForgottenTopic()
+                .setForgottenTopicsData(
+                        PartitionId.toTopics(forgotten, (id, indexes) -> new ShareFetchRequestData.ForgottenTopic()
                                 .setTopicId(id)
                                 .setPartitions(indexes)));
         for (PartitionId id : named) {
@@ -173,18 +175,22 @@ final class SimShareSession {
                                     .setLastOffset(offset)
                                     .setAcknowledgeTypes(types)));
             request.topics()
-                    .add(new ShareFetchRequestData.FetchTopic().setTopicId(id.topicId()).setPartitions(List.of(partition)));
+                    .add(new ShareFetchRequestData.FetchTopic()
+                            .setTopicId(id.topicId())
+                            .setPartitions(List.of(partition)));
         }
         Consumer<TopicPartition> confirm = job.witness().onAcknowledging(client.name, broker, verdicts);
         Consumer<ShareFetchResponseData> onResponse = response -> {
             onAnswered(response.errorCode());
             response.responses().forEach(topic -> topic.partitions()
-                    .forEach(each -> onFetched(new PartitionId(topic.topicId(), each.partitionIndex()), each, confirm)));
+                    .forEach(
+                            each -> onFetched(new PartitionId(topic.topicId(), each.partitionIndex()), each, confirm)));
         };
         client.send(broker, request, VERSION, onResponse, this::onLost);
     }
 
-    private void onFetched(PartitionId id, ShareFetchResponseData.PartitionData data, Consumer<TopicPartition> confirm) {
+    private void onFetched(
+            PartitionId id, ShareFetchResponseData.PartitionData data, Consumer<TopicPartition> confirm) {
         TopicPartition partition = job.partitions().get(id);
         if (data.acknowledgeErrorCode() == Errors.NONE.code()) {
             confirm.accept(partition);

@@ -36,7 +36,8 @@ final class RecoveryCheck {
         if (bytes != log.size()) {
             return "it has " + log.size() + " bytes, but only " + bytes + " of them are valid batches";
         }
-        // The epochs of pruned records are dropped at once. The new start offset is written later, and a crash can lose it.
+        // The epochs of pruned records are dropped at once. The new start offset is written later, and a crash can lose
+        // it.
         var epochs = log.leaderEpochCache().epochEntries();
         long checkedFrom = files.isPruned() && !epochs.isEmpty() ? epochs.get(0).startOffset() : 0;
         for (StoredBatch batch : batches) {

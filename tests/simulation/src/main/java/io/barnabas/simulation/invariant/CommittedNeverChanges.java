@@ -12,7 +12,8 @@ final class CommittedNeverChanges extends Invariant {
     /** Only compaction and pruning may leave a gap between the end of a batch and the next batch. */
     void checkFollows(Replica replica, StoredBatch batch, long endBefore) {
         long start = replica.log().files().isPruned() ? replica.log().logStartOffset() : 0;
-        if (batch.baseOffset() > Math.max(endBefore, start) && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
+        if (batch.baseOffset() > Math.max(endBefore, start)
+                && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
             violated("the " + replica + " has no records between offset " + endBefore + " and " + batch);
         }
     }

@@ -1,37 +1,37 @@
 package io.barnabas.simulation.invariant;
 
-import java.nio.charset.StandardCharsets;
-import io.barnabas.simulation.client.TransactionWitness;
-import io.barnabas.common.record.Header;
-import io.barnabas.partition.share.AcknowledgeType;
-import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.simulation.broker.Codec;
-import java.util.Collection;
-import java.util.function.Consumer;
-import io.barnabas.coordinator.common.CoordinatorRecord;
-import io.barnabas.coordinator.share.DeliveryState;
-import java.util.EnumSet;
-import io.barnabas.simulation.world.EventQueue;
-import io.barnabas.simulation.world.Frame;
-import java.util.HashMap;
 import io.barnabas.common.InternalTopics;
-import java.util.List;
-import java.util.Map;
-import io.barnabas.common.record.RecordBatch;
-import io.barnabas.server.coordinator.runtime.RecordSerde;
-import java.util.Set;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ShareFetchResponseData;
-import io.barnabas.coordinator.share.ShareRecords;
 import io.barnabas.common.message.ShareSnapshotKey;
 import io.barnabas.common.message.ShareSnapshotValue;
 import io.barnabas.common.message.ShareUpdateKey;
 import io.barnabas.common.message.ShareUpdateValue;
-import io.barnabas.simulation.client.ShareWitness;
-import io.barnabas.simulation.world.SimConnection;
-import io.barnabas.simulation.disk.StoredBatch;
-import io.barnabas.common.TopicPartition;
-import java.util.TreeMap;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.share.DeliveryState;
+import io.barnabas.coordinator.share.ShareRecords;
+import io.barnabas.partition.share.AcknowledgeType;
+import io.barnabas.server.coordinator.runtime.RecordSerde;
+import io.barnabas.simulation.broker.Codec;
+import io.barnabas.simulation.client.ShareWitness;
+import io.barnabas.simulation.client.TransactionWitness;
+import io.barnabas.simulation.disk.StoredBatch;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.Frame;
+import io.barnabas.simulation.world.SimConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The rules of a share group. It sees deliveries as they leave the brokers, because a response that is lost counts too. It sees the
@@ -136,8 +136,8 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         Item item = new Item(partition, batch.baseOffset());
         StoredBatch known = history.committedAt(batch.baseOffset());
         require("SharesOnlyCommitted", known != null && known.view().crc() == batch.crc(), item, "is not committed");
-        boolean visible = !batch.isControlBatch()
-                && (!committedOnly || Boolean.TRUE.equals(history.transactions.outcome(batch)));
+        boolean visible =
+                !batch.isControlBatch() && (!committedOnly || Boolean.TRUE.equals(history.transactions.outcome(batch)));
         require("SharesOnlyCommitted", visible, item, "is a marker, or its transaction is not committed");
     }
 
@@ -161,7 +161,9 @@ public final class ShareGroup extends Invariant implements ShareWitness {
             if (type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT) {
                 onConfirmed(item, member, isCertain(item, lock));
             } else if (type == AcknowledgeType.RENEW && isCertain(item, lock)) {
-                fate(item).locks.replace(broker, lock, new Lock(lock.connection, lock.leaderEpoch, sentMs + LOCK_MS - 1));
+                fate(item)
+                        .locks
+                        .replace(broker, lock, new Lock(lock.connection, lock.leaderEpoch, sentMs + LOCK_MS - 1));
             }
         });
     }
@@ -172,14 +174,19 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         fate.confirmed = true;
         require("ConfirmedMeansStored", fate.stored, item, "is confirmed to " + member + ", but not stored as done");
         if (wasLocked) {
-            require("ConfirmedIsFinal", fate.finishedBy == null, item, "is confirmed to " + fate.finishedBy + " and " + member);
+            require(
+                    "ConfirmedIsFinal",
+                    fate.finishedBy == null,
+                    item,
+                    "is confirmed to " + fate.finishedBy + " and " + member);
             fate.finishedBy = member;
         }
     }
 
     @Override
     public void onClosing(String member, int broker) {
-        fates.values().forEach(fate -> fate.locks.computeIfPresent(broker, (id, lock) -> lock.isOf(member) ? null : lock));
+        fates.values()
+                .forEach(fate -> fate.locks.computeIfPresent(broker, (id, lock) -> lock.isOf(member) ? null : lock));
     }
 
     @Override
@@ -201,7 +208,11 @@ public final class ShareGroup extends Invariant implements ShareWitness {
                 Long.parseLong(headers.get("__dlq.errors.offset")));
         Fate fate = fate(item);
         fate.hasDeadLetter = true;
-        require("DeadLettersAreWritten", fate.stored && isGivenUp(fate), item, "has a dead letter, but is not given up");
+        require(
+                "DeadLettersAreWritten",
+                fate.stored && isGivenUp(fate),
+                item,
+                "has a dead letter, but is not given up");
         require("DeadLettersAreWritten", headers.containsKey(TransactionWitness.NAME), item, "has lost its header");
     }
 
@@ -212,12 +223,14 @@ public final class ShareGroup extends Invariant implements ShareWitness {
                 TopicPartition partition = new TopicPartition(topic, key.partition());
                 onStartOffset(partition, value.startOffset());
                 value.stateBatches()
-                        .forEach(each -> onStored(partition, each.firstOffset(), each.lastOffset(), each.deliveryState()));
+                        .forEach(each ->
+                                onStored(partition, each.firstOffset(), each.lastOffset(), each.deliveryState()));
             } else if (record.key() instanceof ShareUpdateKey key && record.value() instanceof ShareUpdateValue value) {
                 TopicPartition partition = new TopicPartition(topic, key.partition());
                 onStartOffset(partition, value.startOffset());
                 value.stateBatches()
-                        .forEach(each -> onStored(partition, each.firstOffset(), each.lastOffset(), each.deliveryState()));
+                        .forEach(each ->
+                                onStored(partition, each.firstOffset(), each.lastOffset(), each.deliveryState()));
             }
         }
     }
@@ -230,7 +243,11 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         startOffsets.put(partition, Math.max(before, startOffset));
         for (long offset = before; offset < startOffset; offset++) {
             Item item = new Item(partition, offset);
-            onDone(item, fate(item).sent.contains(AcknowledgeType.ACCEPT) ? DeliveryState.ACKNOWLEDGED : DeliveryState.ARCHIVED);
+            onDone(
+                    item,
+                    fate(item).sent.contains(AcknowledgeType.ACCEPT)
+                            ? DeliveryState.ACKNOWLEDGED
+                            : DeliveryState.ARCHIVED);
         }
     }
 
@@ -249,8 +266,13 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         }
         boolean hasReason =
                 state == DeliveryState.ACKNOWLEDGED ? fate.sent.contains(AcknowledgeType.ACCEPT) : isGivenUp(fate);
-        require("NoRecordIsDropped", hasReason, item, "is " + state + " after " + fate.deliveries + " deliveries and " + fate.sent);
-        boolean needsLetter = state == DeliveryState.ARCHIVED && histories.topics().containsKey(DEAD_LETTERS);
+        require(
+                "NoRecordIsDropped",
+                hasReason,
+                item,
+                "is " + state + " after " + fate.deliveries + " deliveries and " + fate.sent);
+        boolean needsLetter =
+                state == DeliveryState.ARCHIVED && histories.topics().containsKey(DEAD_LETTERS);
         require("DeadLettersAreWritten", fate.hasDeadLetter || !needsLetter, item, "is archived without a dead letter");
     }
 
