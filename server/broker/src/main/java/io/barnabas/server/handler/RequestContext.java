@@ -2,7 +2,6 @@ package io.barnabas.server.handler;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
@@ -54,10 +53,7 @@ public interface RequestContext extends AuthorizableRequest {
         for (AclOperation operation : resourceType.operations()) {
             bits |= isAllowed(operation, resourceType, resourceName) ? operation.bit() : 0;
         }
-        // DescribeGroups answers as in Kafka 3.9, whose groups have no settings.
-        return apiKey() == ApiKeys.DESCRIBE_GROUPS
-                ? bits & ~(AclOperation.DESCRIBE_CONFIGS.bit() | AclOperation.ALTER_CONFIGS.bit())
-                : bits;
+        return bits;
     }
 
     /** The login of the connection, or null if clients of its listener do not log in. */

@@ -19,6 +19,9 @@ import java.util.List;
 
 /** DescribeGroups 0 to 5, each group by its own shard. */
 public final class DescribeGroupsHandler implements RequestHandler<DescribeGroupsRequestData> {
+    /** This API answers as in Kafka 3.9, whose groups have no settings. */
+    private static final int SETTINGS = AclOperation.DESCRIBE_CONFIGS.bit() | AclOperation.ALTER_CONFIGS.bit();
+
     private final GroupCoordinator coordinator;
 
     public DescribeGroupsHandler(GroupCoordinator coordinator) {
@@ -49,7 +52,7 @@ public final class DescribeGroupsHandler implements RequestHandler<DescribeGroup
                 continue;
             }
             boolean withOperations = request.includeAuthorizedOperations();
-            int operations = withOperations ? context.authorizedOperations(ResourceType.GROUP, id) : 0;
+            int operations = withOperations ? context.authorizedOperations(ResourceType.GROUP, id) & ~SETTINGS : 0;
             coordinator.read(
                     id,
                     shard -> shard.describeGroup(from, id, group -> {
