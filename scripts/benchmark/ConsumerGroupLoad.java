@@ -72,8 +72,6 @@ public final class ConsumerGroupLoad {
             members.add(new Member());
         }
         exchange(members);
-        // The assignment for all members may be computed only a second after that for the first one.
-        Thread.sleep(1_100);
         settle(100);
     }
 
