@@ -22,12 +22,20 @@ public final class TopicPattern {
     private static final long MAX_SEARCH_NS = TimeUnit.SECONDS.toNanos(10);
     private static final Pattern COUNTED = Pattern.compile("\\{(\\d{1,4})(?:,(\\d{0,4}))?\\}");
 
+    private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[a-zA-Z-]*i");
+    private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]|\\\\x\\{");
+
     private final Pattern pattern;
 
     /** @throws ApiException INVALID_REGULAR_EXPRESSION */
     public TopicPattern(String regex) {
         if (isTooLarge(regex)) {
-            throw invalid("it is too long, or repeats groups too often");
+            throw invalid("its length, multiplied by all counts that follow a group, exceeds " + MAX_SIZE
+                    + ". Repeat a character class instead of a group, or use + or *");
+        }
+        // RE2/J 1.8 never finishes folding the case of some letters, such as U+1C80. No topic name has one.
+        if (IGNORES_CASE.matcher(regex).find() && BEYOND_ASCII.matcher(regex).find()) {
+            throw invalid("with the flag i, it may have only ASCII characters and no \\x{...}");
         }
         try {
             pattern = Pattern.compile(regex);
@@ -79,6 +87,6 @@ public final class TopicPattern {
 
     private static ApiException invalid(String reason) {
         return new ApiException(
-                Errors.INVALID_REGULAR_EXPRESSION, "The subscription is not a valid RE2 expression: " + reason + ".");
+                Errors.INVALID_REGULAR_EXPRESSION, "The regular expression (RE2 syntax) is refused: " + reason + ".");
     }
 }

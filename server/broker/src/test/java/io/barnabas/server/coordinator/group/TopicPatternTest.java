@@ -12,6 +12,7 @@ import io.barnabas.metadata.MetadataImage;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,9 +29,31 @@ class TopicPatternTest {
                 Set.of("orders-2026"), new TopicPattern("(orders|x){1,2}-\\d{4}").topicsIn(delta.apply(), Time.SYSTEM));
     }
 
+    /** The escapes that are still allowed reach U+01FF. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldFoldTheCaseOfEveryOtherCharacterAndClass() {
+        // Given
+        MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY);
+        delta.setTopicId("K", Uuid.randomUuid());
+        MetadataImage image = delta.apply();
+
+        // Then
+        for (int code = 0; code <= 0x1ff; code++) {
+            String letter = "\\" + "%3s".formatted(Integer.toOctalString(code)).replace(' ', '0');
+            assertEquals(
+                    Set.of("K"),
+                    new TopicPattern("(?i)" + letter + "|[^" + letter + "]|k").topicsIn(image, Time.SYSTEM));
+        }
+        assertEquals(Set.of("K"), new TopicPattern("(?i)\\p{Cyrillic}|[\\PL\\W]|\\p{Ll}").topicsIn(image, Time.SYSTEM));
+    }
+
     static Stream<String> hostile() {
         return Stream.of(
                 "(a)\\1",
+                "(?i)\\x{1c80}",
+                "(?si:\u1c80)",
+                "(?i)[a-\\x{1c88}]",
                 "((a{1000}){1000}){1000}",
                 "a{1000}\\Q\\E{1000}\\Q\\E{1000}",
                 "(?:a{1,999}){1,}(?i){999}",
@@ -39,6 +62,7 @@ class TopicPatternTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("hostile")
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldRefuseWhatIsInvalidOrWouldFillTheHeap(String regex) {
         assertEquals(
                 Errors.INVALID_REGULAR_EXPRESSION,
