@@ -2,6 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
@@ -230,7 +231,12 @@ public final class BrokerFeatures {
                 brokerId,
                 config,
                 metadataCache,
-                new ModernServices(groupConfigs, shareStates, ports.executors().assignors()),
+                new ModernServices(
+                        groupConfigs,
+                        shareStates,
+                        ports.executors().assignors(),
+                        // After a failover, this broker also loads the groups of others.
+                        new GroupMemory(Runtime.getRuntime().maxMemory() / 5)),
                 shardThreads(ports.executors().groupLoader()),
                 ports.uuids(),
                 ports.metrics());

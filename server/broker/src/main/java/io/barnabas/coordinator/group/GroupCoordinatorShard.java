@@ -167,6 +167,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     @Override
     public void onLoaded(long nowMs) {
         active = true;
+        modern.groups().setActive(true);
         protocol.onLoaded(nowMs);
         modern.groups().deleteLeftovers();
         for (ModernGroup group : modern.groups().all()) {
@@ -184,6 +185,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     @Override
     public void onUnloaded(Errors error) {
+        modern.groups().setActive(false);
         cleanup.cancel();
         protocol.onUnloaded(error);
     }

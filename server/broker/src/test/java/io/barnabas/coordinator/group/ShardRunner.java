@@ -9,6 +9,7 @@ import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.MetadataDelta;
@@ -43,6 +44,7 @@ public final class ShardRunner {
     /** Work that waits while {@link #holdBackground} is set. */
     private final Deque<Supplier<Consumer<GroupDecision>>> background = new ArrayDeque<>();
 
+    public GroupMemory memory = new GroupMemory(Long.MAX_VALUE);
     public ShareStateStore shareStates;
     public boolean holdBackground;
     public GroupCoordinatorShard shard;
@@ -74,7 +76,8 @@ public final class ShardRunner {
                         (type, groupId) -> new ModernPorts.Timing(45_000, 5_000, 1_000),
                         limits,
                         new Background(),
-                        shareStates));
+                        shareStates,
+                        memory));
         background.clear();
         for (int i = 0; i < log.size(); i++) {
             shard.replay(i, timer.nowMs, copy(log.get(i)));

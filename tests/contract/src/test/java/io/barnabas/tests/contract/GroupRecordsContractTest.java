@@ -21,6 +21,7 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -56,7 +57,7 @@ class GroupRecordsContractTest {
                     timer,
                     Uuid::randomUuid,
                     topic -> true,
-                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null)),
+                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(0))),
             5000,
             bug -> {
                 throw bug;

@@ -60,6 +60,9 @@ final class MemberUpdates {
             records.addAll(ModernRecords.removal(group, before));
         }
         Subscription old = before == null ? Subscription.NONE : before.subscription();
+        if (before == null || subscription.isLargerThan(old)) {
+            ports.memory().throwIfFull();
+        }
         if (before == null || replaces) {
             members.logJoin(group, memberId, subscription);
         }

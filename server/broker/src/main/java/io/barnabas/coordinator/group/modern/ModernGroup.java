@@ -16,6 +16,12 @@ public final class ModernGroup implements Group {
     /** As in Apache Kafka 4.4. Epoch 0 would mean "joining" in a heartbeat. */
     public static final int FIRST_EPOCH = 1;
 
+    // Estimates of the heap, with the indexes. That of a share partition includes its entry at a share coordinator.
+    private static final long MEMBER_BYTES = 1_000;
+    private static final long NAME_BYTES = 120;
+    private static final long PARTITION_BYTES = 150;
+    private static final long SHARE_PARTITION_BYTES = 500;
+
     private final String id;
     private final GroupType type;
     private final Map<String, Member> members = new HashMap<>();
@@ -38,6 +44,9 @@ public final class ModernGroup implements Group {
     int targetEpoch = FIRST_EPOCH;
     /** Ms since the epoch; 0 if there has been no target. */
     long targetTimestampMs;
+
+    /** The estimated heap of the whole group. */
+    long bytes;
 
     /** Not persisted: the {@code topicsVersion} of the image with which the hash was last compared. */
     long checkedTopicsVersion = -1;
@@ -120,6 +129,35 @@ public final class ModernGroup implements Group {
         Set<String> topics = new HashSet<>(topicSubscribers.keySet());
         regexSubscribers.keySet().forEach(regex -> topics.addAll(regexTopics.getOrDefault(regex, Set.of())));
         return topics;
+    }
+
+    /** The estimated heap of everything that a record with this {@link RecordKey#name} can change. */
+    long bytesOf(String name) {
+        long sum = SHARE_PARTITION_BYTES
+                * (stateTopics.initializing().size() + stateTopics.initialized().size());
+        Set<String> matched = regexTopics.get(name);
+        sum += matched == null ? 0 : name.length() + bytesOf(matched);
+        Member member = members.get(name);
+        if (member != null) {
+            Progress progress = member.progress;
+            // The ids are also in the names of the member's timers.
+            sum += MEMBER_BYTES + 3L * (id.length() + name.length()) + member.subscription.textBytes();
+            sum += bytesOf(member.subscription.topics());
+            sum += PARTITION_BYTES
+                    * (member.target.size()
+                            + progress.assigned().size()
+                            + progress.revoking().size());
+        }
+        return sum;
+    }
+
+    private static long bytesOf(Collection<String> names) {
+        return names.stream().mapToLong(name -> NAME_BYTES + name.length()).sum();
+    }
+
+    /** The estimated heap of a group without members and partitions. */
+    long emptyBytes() {
+        return MEMBER_BYTES + id.length();
     }
 
     /** After compaction, any of a member's records can be its first. */

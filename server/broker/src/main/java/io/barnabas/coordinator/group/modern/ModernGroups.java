@@ -27,8 +27,29 @@ public final class ModernGroups {
     private final Set<RecordKey> leftovers = new LinkedHashSet<>();
     private final GroupTimers timers;
 
-    public ModernGroups(GroupTimers timers) {
+    private final GroupMemory memory;
+    private boolean active;
+
+    public ModernGroups(GroupTimers timers, GroupMemory memory) {
         this.timers = timers;
+        this.memory = memory;
+    }
+
+    /** The groups count against the broker's memory from the end of the load to the unload. */
+    public void setActive(boolean nowActive) {
+        if (active != nowActive) {
+            long bytes =
+                    groups.values().stream().mapToLong(group -> group.bytes).sum();
+            memory.add(nowActive ? bytes : -bytes);
+            active = nowActive;
+        }
+    }
+
+    private void grow(ModernGroup group, long bytes) {
+        group.bytes += bytes;
+        if (active) {
+            memory.add(bytes);
+        }
     }
 
     public @Nullable ModernGroup find(String groupId) {
@@ -52,12 +73,16 @@ public final class ModernGroups {
             // After compaction, any of a group's records can be its first.
             group = new ModernGroup(key.groupId(), key.type());
             groups.put(key.groupId(), group);
+            grow(group, group.emptyBytes());
         }
         if (record.isTombstone() && key.part() == RecordKey.Part.GROUP) {
             groups.remove(key.groupId());
+            grow(group, -group.bytes);
             return null;
         }
+        long before = group.bytesOf(key.name());
         ModernRecords.replay(group, key, record.value());
+        grow(group, group.bytesOf(key.name()) - before);
         return group;
     }
 
@@ -65,6 +90,7 @@ public final class ModernGroups {
     public @Nullable ModernGroup end(String groupId) {
         ModernGroup ended = groups.remove(groupId);
         if (ended != null) {
+            grow(ended, -ended.bytes);
             leftovers.addAll(ModernRecords.keys(ended));
         }
         return ended;

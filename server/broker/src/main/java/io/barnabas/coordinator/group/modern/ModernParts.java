@@ -12,7 +12,7 @@ public record ModernParts(
         GroupTimers timers,
         GroupLogger log) {
     public static ModernParts create(ModernPorts ports, GroupTimers timers, GroupLogger log) {
-        ModernGroups groups = new ModernGroups(timers);
+        ModernGroups groups = new ModernGroups(timers, ports.memory());
         TargetAssignments targets = new TargetAssignments(groups, ports, timers, log);
         return new ModernParts(groups, targets, new Members(groups, ports, targets, timers, log), ports, timers, log);
     }

@@ -21,7 +21,8 @@ public record ModernPorts(
         BiFunction<GroupType, String, Timing> timing,
         Limits limits,
         Background background,
-        ShareStateStore shareStates) {
+        ShareStateStore shareStates,
+        GroupMemory memory) {
     /**
      * All in milliseconds.
      *

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,25 @@ public record Subscription(
         public byte[] bytes() {
             return metadata.array();
         }
+    }
+
+    /** Whether it may subscribe to more than the other one. */
+    public boolean isLargerThan(Subscription other) {
+        return (!topics.equals(other.topics) && topics.size() >= other.topics.size())
+                || (!regex.equals(other.regex) && !regex.isEmpty());
+    }
+
+    /** The size of all that the client chooses, except the topics. */
+    long textBytes() {
+        long texts = Stream.of(instanceId, client.id, client.rack, regex)
+                .mapToLong(text -> text == null ? 0 : text.length())
+                .sum();
+        return texts
+                + (classic == null
+                        ? 0
+                        : classic.protocols.stream()
+                                .mapToLong(each -> 100L + each.name.length() + each.metadata.remaining())
+                                .sum());
     }
 
     /** Of a member of a share group. */

@@ -108,7 +108,10 @@ public final class ShareOffsets {
             Consumer<ApiException> failed) {
         List<CoordinatorRecord> creation = new ArrayList<>();
         ifIdle(
-                () -> groups.findOrCreate(groupId, creation),
+                () -> {
+                    parts.ports().memory().throwIfFull();
+                    return groups.findOrCreate(groupId, creation);
+                },
                 failed,
                 group -> run(
                         decision,

@@ -135,6 +135,9 @@ public final class ShareProtocol {
                 request.subscribedTopicNames() == null
                         ? old.topics()
                         : Subscription.sorted(request.subscribedTopicNames()));
+        if (before == null || subscription.isLargerThan(old)) {
+            parts.ports().memory().throwIfFull();
+        }
         if (before == null) {
             members.logJoin(group, memberId, subscription);
         }

@@ -1,6 +1,7 @@
 package io.barnabas.server.coordinator.group;
 
 import io.barnabas.coordinator.group.assignor.Assignor;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.GroupType;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.coordinator.share.ShareStateStore;
@@ -18,9 +19,10 @@ import java.util.concurrent.Executor;
  *
  * @param assignors computes their assignments
  */
-public record ModernServices(StoredGroupConfigs configs, ShareStateStore shareStates, Executor assignors) {
+public record ModernServices(
+        StoredGroupConfigs configs, ShareStateStore shareStates, Executor assignors, GroupMemory memory) {
     ModernPorts ports(KafkaConfig config, MetadataCache metadata, ModernPorts.Background background) {
-        return new ModernPorts(metadata::image, this::timing, limits(config), background, shareStates);
+        return new ModernPorts(metadata::image, this::timing, limits(config), background, shareStates, memory);
     }
 
     private static ModernPorts.Limits limits(KafkaConfig config) {

@@ -14,6 +14,7 @@ import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.consumer.Consumers.Classic;
 import io.barnabas.coordinator.group.consumer.Consumers.Client;
 import io.barnabas.coordinator.group.consumer.Consumers.Modern;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.MetadataImage;
 import java.util.List;
@@ -230,6 +231,28 @@ class ConsumerProtocolTest {
         assertEquals("", group.listed());
         IntStream.range(0, 5).forEach(i -> assertEquals(Errors.NONE, group.new Modern("m" + i).step()));
         assertEquals(Errors.GROUP_MAX_SIZE_REACHED, a.step());
+    }
+
+    @Test
+    void shouldRefuseNewMembersWhileTheGroupsTakeTooMuchMemory() {
+        // Given
+        runner.memory = new GroupMemory(100_000);
+        runner.crash();
+        group.settle(a);
+        List<String> many =
+                IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toList();
+        assertEquals(Errors.NONE, errorOf(b.request().setSubscribedTopicNames(many)));
+        Modern c = group.new Modern("c");
+
+        // Then the present members go on, also with the next coordinator
+        assertEquals(Errors.GROUP_MAX_SIZE_REACHED, c.step());
+        runner.unload(Errors.NOT_COORDINATOR);
+        runner.crash();
+        assertEquals(Errors.GROUP_MAX_SIZE_REACHED, c.step());
+        assertEquals(Errors.GROUP_MAX_SIZE_REACHED, errorOf(a.request().setSubscribedTopicNames(many)));
+        assertEquals(Errors.NONE, a.step());
+        b.leave();
+        assertEquals(Errors.NONE, c.step());
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.ShardRunner;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.share.ShareKey;
 import io.barnabas.coordinator.share.ShareState;
 import io.barnabas.coordinator.share.ShareStateStore;
@@ -193,6 +194,23 @@ class ShareProtocolTest {
         // Then
         assertEquals(List.of(0, 1), settle("a"));
         assertEquals(Map.of(0, -1L, 1, -1L), stored);
+    }
+
+    @Test
+    void shouldCountThePartitionsOfEmptyGroupsAgainstTheMemory() {
+        // Given
+        runner.memory = new GroupMemory(100_000);
+        runner.crash();
+        runner.setTopic("t", 500);
+        settle("a");
+
+        // When
+        send("a", -1);
+
+        // Then
+        assertEquals(Errors.GROUP_MAX_SIZE_REACHED.code(), send("b", 0).errorCode());
+        assertEquals(List.of(Errors.NONE), deleteGroup());
+        assertEquals(Errors.NONE.code(), send("b", 0).errorCode());
     }
 
     @Test

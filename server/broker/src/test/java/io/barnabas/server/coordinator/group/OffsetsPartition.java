@@ -17,6 +17,7 @@ import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
+import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.partition.InMemoryLog;
@@ -85,7 +86,7 @@ public final class OffsetsPartition implements OwnedPartition {
                         timer,
                         Uuid::randomUuid,
                         topic -> !absentTopics.contains(topic),
-                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null)),
+                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(0))),
                 SERDE,
                 settings,
                 new ShardThreads(time, timers, loader));
