@@ -75,7 +75,7 @@ final class GroupConfigWrites {
             throw new ApiException(
                     Errors.POLICY_VIOLATION,
                     "There is no room for the settings of another group: " + names.size()
-                            + " groups have some. Delete the settings of groups that are no longer used.");
+                            + " groups have some, and their ids may have 512 KiB in all. Delete the settings of groups that are no longer used.");
         }
     }
 }

@@ -77,7 +77,8 @@ final class Heartbeats {
         decision.write(
                 records,
                 () -> reply.accept(outcome),
-                error -> reply.accept(HeartbeatOutcome.failed(AppendErrors.ofHeartbeat(error), error.message())));
+                error -> reply.accept(
+                        HeartbeatOutcome.failed(AppendErrors.ofHeartbeat(error), AppendErrors.explain(error))));
     }
 
     private HeartbeatOutcome leave(

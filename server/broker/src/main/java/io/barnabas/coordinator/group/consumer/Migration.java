@@ -11,6 +11,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.classic.ClassicGroups;
 import io.barnabas.coordinator.group.classic.ClassicSnapshot;
+import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
@@ -179,7 +180,10 @@ final class Migration {
                 () -> log.info(
                         "Consumer group {} has only classic members left, and is a classic group again", group.id()),
                 error -> {
-                    log.warn("Failed to make consumer group {} a classic group: {}", group.id(), error.message());
+                    log.warn(
+                            "Failed to make consumer group {} a classic group: {}",
+                            group.id(),
+                            AppendErrors.explain(error));
                     if (error.retriable()) {
                         timers.schedule("downgrade", group.id(), "", RETRY_MS, later -> downgrade(later, group));
                     }

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.modern.ModernGroup;
@@ -77,7 +78,7 @@ final class RegexSubscriptions {
                                 "Failed to write the topics of expression {} of group {}: {}",
                                 regex,
                                 groupId,
-                                error.message());
+                                AppendErrors.explain(error));
                         group.regexSearches().replace(regex, new RegexSearch(decision.nowMs(), -1));
                     });
         }

@@ -6,6 +6,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.assignor.Subscriber;
+import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupTimers;
@@ -260,7 +261,7 @@ public final class TargetAssignments {
                         update(current, decision.nowMs());
                     }
                 },
-                error -> onFailed(group.id(), error.message()));
+                error -> onFailed(group.id(), AppendErrors.explain(error)));
     }
 
     private void onFailed(String groupId, String reason) {

@@ -80,7 +80,7 @@ public final class ShareProtocol {
         decision.write(
                 records,
                 () -> reply.accept(response),
-                error -> reply.accept(failed(AppendErrors.ofHeartbeat(error), error.message())));
+                error -> reply.accept(failed(AppendErrors.ofHeartbeat(error), AppendErrors.explain(error))));
     }
 
     public static ShareGroupHeartbeatResponseData failed(Errors error, @Nullable String message) {

@@ -65,7 +65,7 @@ public final class DeadLetterTopics {
         String prefix = config.get().get(DeadLetterConfigs.TOPIC_NAME_PREFIX);
         if (levels.of(ClusterFeature.SHARE_GROUPS) < FEATURE_LEVEL) {
             return CompletableFuture.failedFuture(
-                    unusable(topic, "the feature share.version is below " + FEATURE_LEVEL));
+                    unusable(topic, "that needs kafka-features.sh upgrade --feature share.version=" + FEATURE_LEVEL));
         }
         if (!TopicNames.isValid(topic) || topic.startsWith("__")) {
             return CompletableFuture.failedFuture(

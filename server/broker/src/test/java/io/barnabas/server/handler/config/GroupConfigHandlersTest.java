@@ -80,7 +80,7 @@ class GroupConfigHandlersTest {
         String enable = "errors.deadletterqueue.group.enable";
         store.alter(ConfigEntity.topic("orders"), stored -> Map.of(enable, "true"));
         store.alter(ConfigEntity.topic("dlq.a"), stored -> Map.of(enable, "true", "cleanup.policy", "compact"));
-        assertTrue(alter("g", Type.SET, name, "dlq.a").contains("share.version is below 2"));
+        assertTrue(alter("g", Type.SET, name, "dlq.a").contains("--feature share.version=2"));
         store.alter(ConfigEntity.features(), stored -> Map.of("epoch", "1", "share.version", "2"));
 
         // When and then
