@@ -45,6 +45,7 @@ public final class Admin implements AutoCloseable {
     private final ReassignmentCalls reassignments;
     private final GroupCalls groups;
     private final GroupOffsetCalls groupOffsets;
+    private final ShareGroupCalls shareGroups;
     private final TransactionCalls transactions;
     private final ProducerCalls producers;
     private final FeatureCalls features;
@@ -83,6 +84,7 @@ public final class Admin implements AutoCloseable {
                 new CoordinatorCalls(submission, retryBackoff, apiTimeoutMs, CoordinatorCalls.GROUP);
         this.groups = new GroupCalls(coordinators, submission, apiTimeoutMs);
         this.groupOffsets = new GroupOffsetCalls(coordinators);
+        this.shareGroups = new ShareGroupCalls(coordinators);
         this.transactions = new TransactionCalls(
                 new CoordinatorCalls(submission, retryBackoff, apiTimeoutMs, CoordinatorCalls.TRANSACTION),
                 submission,
@@ -416,12 +418,17 @@ public final class Admin implements AutoCloseable {
         return partitions.deleteRecords(before, timeoutMs(options.timeoutMs()));
     }
 
-    /** The groups of all brokers. */
-    public ListConsumerGroupsResult listConsumerGroups(ListConsumerGroupsOptions options) {
-        return groups.list(options);
+    /** Lists the groups of all types and protocols, such as share groups and those of Kafka Connect. */
+    public ListConsumerGroupsResult listGroups() {
+        return groups.list(ListConsumerGroupsOptions.DEFAULT, any -> true);
     }
 
-    /** Lists the groups of all brokers, whatever their state and type. */
+    /** The consumer groups of all brokers. */
+    public ListConsumerGroupsResult listConsumerGroups(ListConsumerGroupsOptions options) {
+        return groups.list(options, ConsumerGroupListing::isConsumerGroup);
+    }
+
+    /** Lists the consumer groups of all brokers, whatever their state and type. */
     public ListConsumerGroupsResult listConsumerGroups() {
         return listConsumerGroups(ListConsumerGroupsOptions.DEFAULT);
     }
@@ -471,7 +478,28 @@ public final class Admin implements AutoCloseable {
         return groupOffsets.delete(groupId, forgotten);
     }
 
-    /** Deletes groups without members, with their offsets; a future per group. */
+    /** Describes share groups (KIP-932). An unknown group, or one of another type, fails with GROUP_ID_NOT_FOUND. */
+    public Map<String, CompletableFuture<ConsumerGroupDescription>> describeShareGroups(Collection<String> groupIds) {
+        return shareGroups.describe(groupIds);
+    }
+
+    /** The progress of a share group in all its partitions; none for an unknown group. It fails if one partition does. */
+    public CompletableFuture<Map<TopicPartition, SharePartitionOffset>> listShareGroupOffsets(String groupId) {
+        return shareGroups.listOffsets(groupId);
+    }
+
+    /** Sets the start offsets of a share group without members, and creates the group if necessary. */
+    public Map<TopicPartition, CompletableFuture<Void>> alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, Long> startOffsets) {
+        return shareGroups.alterOffsets(groupId, startOffsets);
+    }
+
+    /** Deletes the progress of a share group without members in topics; a future per topic. */
+    public Map<String, CompletableFuture<Void>> deleteShareGroupOffsets(String groupId, Collection<String> forgotten) {
+        return shareGroups.deleteOffsets(groupId, forgotten);
+    }
+
+    /** Deletes groups of any type without members, with their offsets; a future per group. */
     public Map<String, CompletableFuture<Void>> deleteConsumerGroups(Collection<String> groupIds) {
         return groups.delete(groupIds);
     }

@@ -23,6 +23,8 @@ import java.util.Set;
 
 /** Describes groups whose members are assigned their partitions by the broker (KIP-848). */
 final class ConsumerGroupDescriptions {
+    private static final byte CLASSIC_MEMBER = 0;
+
     private ConsumerGroupDescriptions() {}
 
     static Inquiry inquiry(
@@ -59,7 +61,9 @@ final class ConsumerGroupDescriptions {
                     member.clientId(),
                     member.clientHost(),
                     assignment(member.assignment()),
-                    Optional.of(assignment(member.targetAssignment()))));
+                    Optional.of(assignment(member.targetAssignment())),
+                    Optional.of(member.memberEpoch()),
+                    member.memberType() == CLASSIC_MEMBER));
         }
         return new ConsumerGroupDescription(
                 group.groupId(),
@@ -69,7 +73,9 @@ final class ConsumerGroupDescriptions {
                 GroupType.CONSUMER,
                 ConsumerGroupState.parse(group.groupState()),
                 coordinator,
-                AclOperation.ofBits(group.authorizedOperations()));
+                AclOperation.ofBits(group.authorizedOperations()),
+                Optional.of(group.groupEpoch()),
+                Optional.of(group.assignmentEpoch()));
     }
 
     private static MemberAssignment assignment(Assignment assignment) {

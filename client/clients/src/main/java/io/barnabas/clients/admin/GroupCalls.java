@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Calls about groups and their members. */
 final class GroupCalls {
@@ -59,7 +60,12 @@ final class GroupCalls {
         private final Map<String, ConsumerGroupListing> listings = new HashMap<>();
 
         private final List<ApiException> errors = new ArrayList<>();
+        private final Predicate<ConsumerGroupListing> wanted;
         private int missing;
+
+        Gathering(Predicate<ConsumerGroupListing> wanted) {
+            this.wanted = wanted;
+        }
 
         void onAnswer() {
             if (--missing <= 0) {
@@ -69,8 +75,8 @@ final class GroupCalls {
         }
     }
 
-    ListConsumerGroupsResult list(ListConsumerGroupsOptions options) {
-        Gathering gathering = new Gathering();
+    ListConsumerGroupsResult list(ListConsumerGroupsOptions options, Predicate<ConsumerGroupListing> wanted) {
+        Gathering gathering = new Gathering(wanted);
         long deadlineMs = submission.nowMs() + apiTimeoutMs;
         AdminCall findAllBrokers = new AdminCall(
                 "findAllBrokers",
@@ -139,18 +145,15 @@ final class GroupCalls {
             gathering.errors.add(error.exception());
         }
         for (ListedGroup group : response.groups()) {
-            if (group.protocolType().isEmpty() || group.protocolType().equals(CONSUMER_PROTOCOL)) {
-                gathering.listings.put(
-                        group.groupId(),
-                        new ConsumerGroupListing(
-                                group.groupId(),
-                                group.protocolType().isEmpty(),
-                                group.groupState().isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(ConsumerGroupState.parse(group.groupState())),
-                                group.groupType().isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(GroupType.parse(group.groupType()))));
+            ConsumerGroupListing listing = new ConsumerGroupListing(
+                    group.groupId(),
+                    group.protocolType(),
+                    group.groupState().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(ConsumerGroupState.parse(group.groupState())),
+                    group.groupType().isEmpty() ? Optional.empty() : Optional.of(GroupType.parse(group.groupType())));
+            if (gathering.wanted.test(listing)) {
+                gathering.listings.put(group.groupId(), listing);
             }
         }
         gathering.onAnswer();

@@ -102,7 +102,9 @@ final class GroupDescriptions {
                     member.clientId(),
                     member.clientHost(),
                     assignment(member.memberAssignment()),
-                    Optional.empty()));
+                    Optional.empty(),
+                    Optional.empty(),
+                    true));
         }
         return new ConsumerGroupDescription(
                 group.groupId(),
@@ -112,7 +114,9 @@ final class GroupDescriptions {
                 GroupType.CLASSIC,
                 ConsumerGroupState.parse(group.groupState()),
                 coordinator,
-                AclOperation.ofBits(group.authorizedOperations()));
+                AclOperation.ofBits(group.authorizedOperations()),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Reads the version number and the fields of version 0, with which every version of an assignment begins. */

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param host the client's address with a leading slash
  * @param assignment what it reads
  * @param targetAssignment what it will read, in groups of the newer protocol (KIP-848)
+ * @param memberEpoch empty in a classic group
+ * @param classic whether it uses the classic protocol, which members of a group of the newer protocol can too (KIP-1099)
  */
 public record MemberDescription(
         String consumerId,
@@ -18,4 +20,6 @@ public record MemberDescription(
         String clientId,
         String host,
         MemberAssignment assignment,
-        Optional<MemberAssignment> targetAssignment) {}
+        Optional<MemberAssignment> targetAssignment,
+        Optional<Integer> memberEpoch,
+        boolean classic) {}

@@ -11,6 +11,9 @@ import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.message.AlterShareGroupOffsetsResponseData;
+import io.barnabas.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponsePartition;
+import io.barnabas.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponseTopic;
 import io.barnabas.common.message.ConsumerGroupDescribeRequestData;
 import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
 import io.barnabas.common.message.DeleteGroupsRequestData;
@@ -20,6 +23,10 @@ import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import io.barnabas.common.message.FindCoordinatorRequestData;
 import io.barnabas.common.message.FindCoordinatorResponseData;
 import io.barnabas.common.message.FindCoordinatorResponseData.Coordinator;
@@ -50,6 +57,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -356,10 +364,62 @@ class GroupCallsTest {
             assertEquals(
                     Set.of(
                             new ConsumerGroupListing(
-                                    "g", false, Optional.of(ConsumerGroupState.STABLE), Optional.of(GroupType.CLASSIC)),
+                                    "g",
+                                    "consumer",
+                                    Optional.of(ConsumerGroupState.STABLE),
+                                    Optional.of(GroupType.CLASSIC)),
                             new ConsumerGroupListing(
-                                    "offsets", true, Optional.of(ConsumerGroupState.EMPTY), Optional.empty())),
+                                    "offsets", "", Optional.of(ConsumerGroupState.EMPTY), Optional.empty())),
                     Set.copyOf(admin.listConsumerGroups().all().get()));
+            assertEquals(3, admin.listGroups().all().get().size());
+        }
+    }
+
+    @Test
+    void shouldFailTheOffsetsOfAShareGroupIfOnePartitionFails() throws Exception {
+        // Given a partition whose share coordinator is loading at first, and later fails
+        Iterator<Errors> errors = List.of(Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.NONE, Errors.UNKNOWN_SERVER_ERROR)
+                .iterator();
+        broker.serve(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, request -> {
+            var partition = new DescribeShareGroupOffsetsResponsePartition()
+                    .setStartOffset(7)
+                    .setLeaderEpoch(2)
+                    .setLag(3)
+                    .setErrorCode(errors.next().code());
+            var topic = new DescribeShareGroupOffsetsResponseTopic()
+                    .setTopicName("orders")
+                    .setPartitions(List.of(partition));
+            return new DescribeShareGroupOffsetsResponseData()
+                    .setGroups(List.of(new DescribeShareGroupOffsetsResponseGroup()
+                            .setGroupId("g")
+                            .setTopics(List.of(topic))));
+        });
+        try (Admin admin = connect()) {
+            assertEquals(
+                    Map.of(ORDERS_0, new SharePartitionOffset(7, 2, 3)),
+                    admin.listShareGroupOffsets("g").get());
+            assertEquals(Errors.UNKNOWN_SERVER_ERROR, failureOf(admin.listShareGroupOffsets("g")));
+        }
+    }
+
+    @Test
+    void shouldRepeatAResetOfAShareGroupOnlyAfterATemporaryError() throws Exception {
+        Iterator<Errors> errors =
+                List.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.NONE).iterator();
+        broker.serve(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, request -> new AlterShareGroupOffsetsResponseData()
+                .setResponses(List.of(new AlterShareGroupOffsetsResponseTopic()
+                        .setTopicName("orders")
+                        .setPartitions(List.of(
+                                new AlterShareGroupOffsetsResponsePartition()
+                                        .setErrorCode(errors.next().code()),
+                                new AlterShareGroupOffsetsResponsePartition()
+                                        .setPartitionIndex(1)
+                                        .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))))));
+        try (Admin admin = connect()) {
+            var results = admin.alterShareGroupOffsets("g", Map.of(ORDERS_0, 1L, ORDERS_1, 2L));
+            assertNull(results.get(ORDERS_0).get());
+            assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, failureOf(results.get(ORDERS_1)));
+            assertEquals(2, Collections.frequency(broker.asked(), ApiKeys.ALTER_SHARE_GROUP_OFFSETS));
         }
     }
 
