@@ -62,7 +62,8 @@ case $class in
         ZkSecurityMigrator) class=io.barnabas.tools.admin.${class##*.} ;;
       AclCommand) class=io.barnabas.tools.acls.AclCommand ;;
       DumpLogSegments) class=io.barnabas.tools.dump.DumpLogSegments ;;
-      ConsumerGroupCommand | StreamsResetter) class=io.barnabas.tools.groups.${class##*.} ;;
+      ConsumerGroupCommand | GroupsCommand | ShareGroupCommand | StreamsResetter)
+        class=io.barnabas.tools.groups.${class##*.} ;;
       ConsumerPerformance | EndToEndLatency | ProducerPerformance | VerifiableConsumer | VerifiableProducer)
         class=io.barnabas.tools.load.${class##*.} ;;
       ReassignPartitionsCommand) class=io.barnabas.tools.reassign.ReassignPartitionsCommand ;;

@@ -79,7 +79,7 @@ final class ConfigDescriber {
 
     private Set<String> existingGroups() throws ExecutionException, InterruptedException {
         Set<String> ids = new TreeSet<>();
-        admin.listConsumerGroups().all().get().forEach(group -> ids.add(group.groupId()));
+        admin.listGroups().all().get().forEach(group -> ids.add(group.groupId()));
         return ids;
     }
 

@@ -2,6 +2,8 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
+import io.barnabas.clients.admin.ConsumerGroupState;
+import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.ListConsumerGroupOffsetsSpec;
 import io.barnabas.clients.admin.OffsetInfo;
 import io.barnabas.clients.admin.OffsetSpec;
@@ -19,10 +21,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Sends the requests of the group command and waits for the answers. Failures have Apache's texts. */
+/** Sends the requests of the group commands and waits for the answers. Failures have Apache's texts. */
 final class Cluster {
     static final String DESCRIBE_CALL = "describeConsumerGroups(api=FIND_COORDINATOR)";
     private static final String FETCH_CALL = "offsetFetch(api=FIND_COORDINATOR)";
+    private static final String COMMIT_CALL = "offsetCommit(api=FIND_COORDINATOR)";
     private static final String OFFSETS_CALL = "listOffsets(api=METADATA)";
     private static final String TOPICS_CALL = "describeTopics";
 
@@ -63,9 +66,41 @@ final class Cluster {
         return committed(askCommitted(List.of(group)).get(group));
     }
 
+    void commit(String group, Map<TopicPartition, Long> plan) throws InterruptedException {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        plan.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
+        for (CompletableFuture<Void> committed :
+                admin.alterConsumerGroupOffsets(group, offsets).values()) {
+            get(committed, COMMIT_CALL);
+        }
+    }
+
     /** Descriptions by group, in the order of a hash map, which is the one Apache's command works in. */
     Map<String, CompletableFuture<ConsumerGroupDescription>> askDescriptions(Collection<String> groups) {
         return new HashMap<>(admin.describeConsumerGroups(groups));
+    }
+
+    /** Whether the group has the type Consumer (KIP-848). False if that cannot be found out. */
+    boolean hasNewProtocol(String group) {
+        return admin.describeConsumerGroups(List.of(group))
+                .get(group)
+                .handle((found, failure) -> failure == null && found.type() == GroupType.CONSUMER)
+                .join();
+    }
+
+    /** Brokers describe a share group as a dead consumer group. Those without share groups refuse the second request. */
+    void throwIfShareGroup(ConsumerGroupDescription group) {
+        String id = group.groupId();
+        if (group.state() == ConsumerGroupState.DEAD
+                && admin.describeShareGroups(List.of(id))
+                        .get(id)
+                        .handle((found, failure) -> failure == null)
+                        .join()) {
+            throw GroupCommandException.ofCall(
+                    Errors.GROUP_ID_NOT_FOUND.exception("Group " + id + " is not a consumer group."),
+                    DESCRIBE_CALL,
+                    "'" + id + "' is a share group: see kafka-share-groups.sh.");
+        }
     }
 
     /** The offset of each partition; -1 where there is none for the time asked. */

@@ -27,8 +27,14 @@ final class ConnectedMembers {
         if (count > SHOWN) {
             names.add("and " + (count - SHOWN) + " more");
         }
+        String setting =
+                switch (group.type()) {
+                    case CONSUMER -> "consumer.";
+                    case SHARE -> "share.";
+                    default -> "";
+                };
         return "group '" + group.groupId() + "' still has " + (count == 1 ? "a member: " : count + " members: ") + names
                 + ". Stop all of them and try again; one that was killed counts until its session times out"
-                + " (session.timeout.ms, 45 s unless changed).";
+                + " (" + setting + "session.timeout.ms, 45 s unless changed).";
     }
 }

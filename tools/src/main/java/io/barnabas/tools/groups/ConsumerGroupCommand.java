@@ -1,23 +1,16 @@
 package io.barnabas.tools.groups;
 
-import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
-import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
-import io.barnabas.clients.admin.AdminConfig;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.tools.Tool;
-import java.io.IOException;
+import io.barnabas.server.coordinator.group.TopicPattern;
 import java.io.PrintStream;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -40,7 +33,7 @@ import picocli.CommandLine.Mixin;
             "kafka-consumer-groups.sh --bootstrap-server localhost:9092"
                     + " --reset-offsets --group billing --topic orders --to-earliest --execute"
         })
-public final class ConsumerGroupCommand extends Tool {
+public final class ConsumerGroupCommand extends GroupTool {
     private static final String FAILED = "\nError: Executing consumer group command failed due to ";
     private static final long DEFAULT_TIMEOUT_MS = 5000;
     private static final int NAME_WIDTH = 30;
@@ -51,7 +44,7 @@ public final class ConsumerGroupCommand extends Tool {
     final ConsumerGroupCommandOptions options = new ConsumerGroupCommandOptions();
 
     ConsumerGroupCommand(PrintStream out, PrintStream err) {
-        super(Syntax.JOPT, out, err);
+        super(out, err);
     }
 
     public static void main(String[] args) {
@@ -61,7 +54,11 @@ public final class ConsumerGroupCommand extends Tool {
     @Override
     public Integer call() throws InterruptedException {
         options.check(given());
-        try (Admin admin = connect()) {
+        if (options.regex != null) {
+            validate(options.regex);
+            return SUCCESS;
+        }
+        try (Admin admin = options.connection.connect(options.timeoutMs, DEFAULT_TIMEOUT_MS)) {
             Cluster cluster = new Cluster(admin);
             if (options.list) {
                 new GroupLister(admin).list(options.state, options.type, out);
@@ -92,62 +89,23 @@ public final class ConsumerGroupCommand extends Tool {
     }
 
     @Override
-    protected int failed(Exception thrown) {
-        if (!(thrown instanceof GroupCommandException failure)) {
-            return super.failed(thrown);
-        }
-        out.println(FAILED + failure.getMessage());
-        out.flush();
-        err.println(failure.firstLine());
-        if (failure.hint() != null) {
-            hint(failure.hint());
-        } else if (failure.getCause() != null) {
-            hint(reason(failure.getCause()));
-        }
-        return SUCCESS;
+    String failurePrefix() {
+        return FAILED;
     }
 
-    /** Prefers the cause that prevented a response, because it says more than the time-out. */
-    private static Throwable reason(Throwable failure) {
-        return failure.getCause() instanceof ApiException cause ? cause : failure;
-    }
-
-    private Admin connect() {
-        Map<String, String> settings = new HashMap<>();
+    /** Uses the broker's check, which also refuses expressions that are too large. */
+    private void validate(String regex) {
+        String verdict = "valid.";
         try {
-            if (options.commandConfig != null) {
-                settings.putAll(propertiesFrom(options.commandConfig));
-            }
-        } catch (NoSuchFileException e) {
-            throw GroupCommandException.wrapped(
-                    NoSuchFileException.class.getName() + ": " + e.getMessage(),
-                    null,
-                    "--command-config names a file of client settings, such as config/producer.properties.");
-        } catch (IOException e) {
-            throw GroupCommandException.wrapped(kafkaText(e), null, null);
+            var unused = new TopicPattern(regex);
+        } catch (ApiException e) {
+            verdict = "invalid" + e.getMessage().substring(e.getMessage().indexOf(':'));
         }
-        settings.put(ClientConfigs.BOOTSTRAP_SERVERS, options.bootstrapServer);
-        String timeoutMs =
-                Long.toString(options.timeoutMs == null ? DEFAULT_TIMEOUT_MS : Math.max(0, options.timeoutMs));
-        settings.put(AdminConfig.DEFAULT_API_TIMEOUT_MS, timeoutMs);
-        if (options.timeoutMs != null) {
-            // A user who sets a timeout expects the command to use all of it.
-            settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, timeoutMs);
-        }
-        suitCommand(settings);
-        try {
-            return Admin.create(settings);
-        } catch (ConfigException e) {
-            if (e.getMessage().startsWith("Invalid value ")) {
-                throw GroupCommandException.plain(
-                        "org.apache.kafka.common.config.ConfigException", e.getMessage(), null);
-            }
-            throw GroupCommandException.notCreated(e);
-        }
+        out.println("The regular expression `" + regex + "` is " + verdict);
     }
 
     private Collection<String> groups(Admin admin) throws InterruptedException {
-        return options.allGroups ? new GroupLister(admin).all() : options.groups;
+        return options.scope.allGroups ? new GroupLister(admin).all() : options.scope.groups;
     }
 
     private void describe(Cluster cluster) throws InterruptedException {
@@ -192,8 +150,8 @@ public final class ConsumerGroupCommand extends Tool {
     }
 
     private void deleteOffsets(Cluster cluster) throws InterruptedException {
-        String group = options.groups.get(0);
-        Throwable failure = new GroupDeleter(cluster, out).deleteOffsets(group, options.topics);
+        String group = options.scope.groups.get(0);
+        Throwable failure = new GroupDeleter(cluster, out).deleteOffsets(group, options.scope.topics);
         out.flush();
         if (failure != null && Errors.forException(failure) == Errors.GROUP_ID_NOT_FOUND) {
             MissingGroups.hints(List.of(group), new GroupLister(cluster.admin()))
@@ -212,12 +170,14 @@ public final class ConsumerGroupCommand extends Tool {
     private void reset(Cluster cluster, Collection<String> groups) throws InterruptedException {
         OffsetResetter resetter = new OffsetResetter(cluster, options, out);
         Map<String, Map<TopicPartition, Long>> plans = resetter.reset(groups);
-        if (!options.dryRun && !options.execute) {
+        if (!options.target.dryRun && !options.target.execute) {
             err.println("WARN: No action will be performed as the --execute option is missing.");
             hint("add --execute to commit these offsets, or --dry-run to print them without this warning.");
         }
-        if (options.export) {
-            out.println(ResetPlanFile.write(plans, options.groups.size() == 1));
+        if (options.target.export) {
+            out.println(ResetPlanFile.write(plans, options.scope.groups.size() == 1));
+        } else if (resetter.hasOnlyNewProtocol()) {
+            out.println(GroupTables.ofPlans(plans));
         } else {
             print(plans);
         }

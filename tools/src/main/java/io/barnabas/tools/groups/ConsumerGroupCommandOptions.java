@@ -3,18 +3,12 @@ package io.barnabas.tools.groups;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
-import io.barnabas.tools.SharedHelp;
-import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-consumer-groups.sh}. */
 final class ConsumerGroupCommandOptions {
-    /** The options that choose the new offsets of a reset. */
-    static final String[] TARGETS = {
-        "to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "to-current", "shift-by", "from-file"
-    };
-
     @Heading("Actions (choose one)")
     @Option(names = "--list", description = "Print the names of the groups.")
     boolean list;
@@ -33,12 +27,15 @@ final class ConsumerGroupCommandOptions {
     @Option(names = "--delete", description = "Delete groups that have no members, with their offsets.")
     boolean delete;
 
-    @Heading("Connection")
-    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
-    String bootstrapServer;
+    @Option(
+            names = "--validate-regex",
+            paramLabel = "REGEX",
+            description =
+                    "Check a subscription of the new consumer protocol, which has the syntax of RE2. Needs no broker.")
+    String regex;
 
-    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
-    String commandConfig;
+    @Mixin
+    final ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
             names = "--timeout",
@@ -49,22 +46,8 @@ final class ConsumerGroupCommandOptions {
     @Option(names = "--zookeeper", hidden = true)
     String zooKeeper;
 
-    @Heading("Which groups and topics")
-    @Option(names = "--group", paramLabel = "NAME", description = "A group to work on. Repeatable.")
-    List<String> groups = new ArrayList<>();
-
-    @Option(names = "--all-groups", description = "Work on every group of the cluster.")
-    boolean allGroups;
-
-    @Option(
-            names = "--topic",
-            paramLabel = "NAME[:N,N]",
-            description =
-                    "A topic whose offsets are reset or deleted. orders:0,2 selects two of its partitions. Repeatable.")
-    List<String> topics = new ArrayList<>();
-
-    @Option(names = "--all-topics", description = "Reset every partition for which the group has an offset.")
-    boolean allTopics;
+    @Mixin
+    final ScopeOptions scope = new ScopeOptions();
 
     @Heading("For --list and --describe")
     @Option(
@@ -90,56 +73,15 @@ final class ConsumerGroupCommandOptions {
     @Option(names = "--members", description = "Describe each member's id, host and number of partitions.")
     boolean members;
 
-    @Option(names = "--verbose", description = "With --members: also print which partitions each member has.")
+    @Option(
+            names = "--verbose",
+            description =
+                    "With --members: also print which partitions each member has. For groups of the type Consumer,"
+                            + " every description also has epochs.")
     boolean verbose;
 
-    @Heading("Target of --reset-offsets (choose one)")
-    @Option(names = "--to-earliest", description = "The oldest record that is still there.")
-    boolean toEarliest;
-
-    @Option(names = "--to-latest", description = "The end of the log, which skips all records.")
-    boolean toLatest;
-
-    @Option(names = "--to-current", description = "The committed offset, or the end of the log if there is none.")
-    boolean toCurrent;
-
-    @Option(names = "--to-offset", paramLabel = "OFFSET", description = "This offset, or the nearest one in the log.")
-    Long toOffset;
-
-    @Option(
-            names = "--shift-by",
-            paramLabel = "N",
-            description = "The committed offset plus N. A negative N goes back.")
-    Long shiftBy;
-
-    @Option(
-            names = "--to-datetime",
-            paramLabel = "TIME",
-            description = "The first record since a time such as 2026-09-21T14:13:22.000. It is UTC unless a zone"
-                    + " such as +02:00 follows.")
-    String toDateTime;
-
-    @Option(
-            names = "--by-duration",
-            paramLabel = "DURATION",
-            description = "The first record since this long ago: PT30M is 30 minutes, P7D a week.")
-    String byDuration;
-
-    @Option(
-            names = "--from-file",
-            paramLabel = "FILE",
-            description = "The offsets in a file with lines of [group,]topic,partition,offset.")
-    String fromFile;
-
-    @Heading("For --reset-offsets")
-    @Option(names = "--dry-run", description = "Only print the new offsets. This is the default.")
-    boolean dryRun;
-
-    @Option(names = "--execute", description = "Commit the new offsets.")
-    boolean execute;
-
-    @Option(names = "--export", description = "Print the new offsets in the format of --from-file.")
-    boolean export;
+    @Mixin
+    final ResetOptions target = new ResetOptions();
 
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
@@ -149,13 +91,17 @@ final class ConsumerGroupCommandOptions {
                     "groups are stored on the brokers: use --bootstrap-server.");
         }
         checkReports(given);
+        if (regex != null) {
+            given.exclude("validate-regex", "list", "describe", "delete", "reset-offsets", "delete-offsets");
+            return;
+        }
         given.require("bootstrap-server");
         if (describe) {
             checkDescribe(given);
         }
         if (delete) {
-            requireGroups("delete");
-            if (!topics.isEmpty()) {
+            scope.requireGroups("delete");
+            if (!scope.topics.isEmpty()) {
                 throw new UsageException(
                         "The consumer does not support topic-specific offset deletion from a consumer group.",
                         "--delete-offsets deletes the offsets of one topic.");
@@ -163,12 +109,10 @@ final class ConsumerGroupCommandOptions {
         }
         if (deleteOffsets) {
             given.require("group", "topic");
-            if (groups.size() > 1) {
-                throw new UsageException("Found multiple arguments for option group, but you asked for only one");
-            }
+            scope.requireOneGroup();
         }
         if (reset) {
-            checkReset(given);
+            target.check(given, scope);
         }
         given.exclude("group", "all-groups", "list");
         given.exclude("topic", "describe", "list");
@@ -196,30 +140,13 @@ final class ConsumerGroupCommandOptions {
     }
 
     private void checkDescribe(GivenOptions given) {
-        requireGroups("describe");
+        scope.requireGroups("describe");
         if (given.among("members", "offsets", "state").size() > 1) {
             throw new UsageException(
                     "Option [describe] takes at most one of these options: [members], [offsets], [state]");
         }
         if (state != null && !state.isEmpty()) {
             throw new UsageException("Option [describe] does not take a value for [state]");
-        }
-    }
-
-    private void checkReset(GivenOptions given) {
-        if (dryRun && execute) {
-            throw new UsageException("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
-        }
-        requireGroups("reset-offsets");
-        // As in Apache's command, a missing target is a mistake only once there is a group to move.
-        if (!given.among(TARGETS).isEmpty()) {
-            given.requireOne(TARGETS);
-        }
-    }
-
-    private void requireGroups(String action) {
-        if (groups.isEmpty() && !allGroups) {
-            throw new UsageException("Option [" + action + "] takes one of these options: [all-groups], [group]");
         }
     }
 }

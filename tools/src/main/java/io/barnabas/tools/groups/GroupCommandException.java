@@ -26,8 +26,13 @@ final class GroupCommandException extends CommandFailure {
      * @param call its name, shown when no broker could be asked
      */
     static GroupCommandException ofCall(Throwable cause, String call) {
+        return ofCall(cause, call, null);
+    }
+
+    /** @param hint advice for the user; null for the usual advice about the cause */
+    static GroupCommandException ofCall(Throwable cause, String call, String hint) {
         String text = text(cause, call);
-        return new GroupCommandException(text, EXECUTION + text, cause, null);
+        return new GroupCommandException(text, EXECUTION + text, cause, hint);
     }
 
     /** No broker has returned the list of brokers. */

@@ -2,6 +2,7 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
+import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.common.TopicPartition;
 import java.io.PrintStream;
@@ -14,12 +15,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** {@code --describe}: offsets (see {@link OffsetReport}), members or state of groups, by name. */
+/**
+ * {@code --describe}: offsets (see {@link OffsetReport}), members or state of groups, by name. Classic groups
+ * are printed as by Apache Kafka 3.9, and those of the type Consumer as by 4.4.
+ */
 final class GroupDescriber {
-    private static final int WIDTH = 15;
-    private static final int COORDINATOR_WIDTH = 25;
-    private static final int STRATEGY_WIDTH = 20;
-    private static final int INSTANCE_WIDTH = 17;
+    private static final int WIDE = 20;
+    private static final int TARGET_EPOCH_WIDTH = 25;
 
     private final Cluster cluster;
     private final PrintStream out;
@@ -44,11 +46,11 @@ final class GroupDescriber {
                     descriptions(cluster.askDescriptions(groups)).values()) {
                 announce(group);
                 if (group.state() != ConsumerGroupState.DEAD) {
-                    printState(group);
+                    printState(group, options.verbose);
                 }
             }
         } else {
-            new OffsetReport(cluster, this, out).print(groups);
+            new OffsetReport(cluster, this, out).print(groups, options.verbose);
         }
     }
 
@@ -76,6 +78,7 @@ final class GroupDescriber {
         String name = "Consumer group '" + group.groupId() + "'";
         switch (group.state()) {
             case DEAD -> {
+                cluster.throwIfShareGroup(group);
                 out.println("\nError: " + name + " does not exist.");
                 missing.add(group.groupId());
             }
@@ -92,38 +95,27 @@ final class GroupDescriber {
     }
 
     private void printMembers(ConsumerGroupDescription group, boolean verbose) {
-        int groupWidth = WIDTH;
-        int idWidth = WIDTH;
-        int instanceWidth = INSTANCE_WIDTH;
-        int hostWidth = WIDTH;
-        int clientWidth = WIDTH;
-        boolean instances = false;
-        for (MemberDescription member : group.members()) {
-            String instance = member.groupInstanceId().orElse("");
-            instances |= !instance.isEmpty();
-            groupWidth = Math.max(groupWidth, group.groupId().length());
-            idWidth = Math.max(idWidth, member.consumerId().length());
-            instanceWidth = Math.max(instanceWidth, instance.length());
-            hostWidth = Math.max(hostWidth, member.host().length());
-            clientWidth = Math.max(clientWidth, member.clientId().length());
+        Table<MemberDescription> table = GroupTables.ofMembers(group.groupId(), group.members(), Table.WIDTH);
+        if (!verbose) {
+            // Apache's lines end with a blank.
+            table.fixed("", 0, member -> "");
+        } else if (group.type() == GroupType.CLASSIC) {
+            table.fixed("ASSIGNMENT", 0, GroupDescriber::assignment);
+        } else {
+            table.fixed("CURRENT-EPOCH", Table.WIDTH, member -> member.memberEpoch()
+                            .orElseThrow())
+                    .growing("CURRENT-ASSIGNMENT", WIDE, member -> GroupTables.text(member.assignment()))
+                    .fixed("TARGET-EPOCH", Table.WIDTH, member -> group.targetAssignmentEpoch()
+                            .orElseThrow())
+                    .growing(
+                            "TARGET-ASSIGNMENT",
+                            WIDE,
+                            member -> GroupTables.text(member.targetAssignment().orElseThrow()));
+            if (group.members().stream().anyMatch(MemberDescription::classic)) {
+                table.fixed("UPGRADED", 0, member -> !member.classic());
+            }
         }
-        out.println("\n" + Columns.pad("GROUP", groupWidth)
-                + " " + Columns.pad("CONSUMER-ID", idWidth)
-                + (instances ? " " + Columns.pad("GROUP-INSTANCE-ID", instanceWidth) : "")
-                + " " + Columns.pad("HOST", hostWidth)
-                + " " + Columns.pad("CLIENT-ID", clientWidth)
-                + " " + Columns.pad("#PARTITIONS", WIDTH)
-                + " " + (verbose ? "ASSIGNMENT" : ""));
-        for (MemberDescription member : group.members()) {
-            int partitions = member.assignment().topicPartitions().size();
-            out.println(Columns.pad(group.groupId(), groupWidth)
-                    + " " + Columns.pad(member.consumerId(), idWidth)
-                    + (instances ? " " + Columns.pad(member.groupInstanceId().orElse(""), instanceWidth) : "")
-                    + " " + Columns.pad(member.host(), hostWidth)
-                    + " " + Columns.pad(member.clientId(), clientWidth)
-                    + " " + Columns.pad(Integer.toString(partitions), WIDTH)
-                    + " " + (verbose ? assignment(member) : ""));
-        }
+        out.println(table);
     }
 
     /** The numbers of a member's partitions, sorted as text. Apache's command omits the topics. */
@@ -147,28 +139,16 @@ final class GroupDescriber {
         return String.join(", ", texts);
     }
 
-    private void printState(ConsumerGroupDescription group) {
-        String coordinator = group.coordinator().host() + ":"
-                + group.coordinator().port() + "  (" + group.coordinator().idString() + ")";
-        // As in Apache's command, the width of the group column depends on the coordinator's text.
-        int width = Math.max(COORDINATOR_WIDTH, coordinator.length());
-        printState(width, "GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS", "\n");
-        printState(
-                width,
-                group.groupId(),
-                coordinator,
-                group.partitionAssignor(),
-                group.state().toString(),
-                Integer.toString(group.members().size()),
-                "");
-    }
-
-    private void printState(
-            int width, String group, String coordinator, String strategy, String state, String members, String before) {
-        out.println(before + Columns.pad(group, width)
-                + " " + Columns.pad(coordinator, COORDINATOR_WIDTH)
-                + " " + Columns.pad(strategy, STRATEGY_WIDTH)
-                + " " + Columns.pad(state, WIDTH)
-                + " " + members);
+    private void printState(ConsumerGroupDescription group, boolean verbose) {
+        boolean classic = group.type() == GroupType.CLASSIC;
+        Table<ConsumerGroupDescription> table = GroupTables.ofState(group)
+                .fixed("ASSIGNMENT-STRATEGY", WIDE, ConsumerGroupDescription::partitionAssignor)
+                .fixed("STATE", classic ? Table.WIDTH : WIDE, ConsumerGroupDescription::state);
+        if (verbose && !classic) {
+            table.fixed("GROUP-EPOCH", Table.WIDTH, row -> row.groupEpoch().orElseThrow())
+                    .fixed("TARGET-ASSIGNMENT-EPOCH", TARGET_EPOCH_WIDTH, row -> row.targetAssignmentEpoch()
+                            .orElseThrow());
+        }
+        out.println(table.fixed("#MEMBERS", 0, row -> row.members().size()));
     }
 }

@@ -17,8 +17,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 
 /** {@code --list}, and the groups for {@code --all-groups}. */
 final class GroupLister {
@@ -45,22 +45,31 @@ final class GroupLister {
             return;
         }
         Set<GroupType> wantedTypes = types(types ? typeNames : "");
-        Set<ConsumerGroupState> wantedStates = states(states ? stateNames : "");
-        print(listings(new ListConsumerGroupsOptions(wantedStates, wantedTypes), false), types, states, out);
+        Set<ConsumerGroupState> wantedStates =
+                states(states ? stateNames : "", EnumSet.complementOf(EnumSet.of(ConsumerGroupState.UNKNOWN)));
+        print(
+                listings(admin.listConsumerGroups(new ListConsumerGroupsOptions(wantedStates, wantedTypes)), false),
+                types,
+                states,
+                out);
     }
 
-    /** The names of all groups. */
+    /** The names of all consumer groups. */
     List<String> all() throws InterruptedException {
         List<String> names = new ArrayList<>();
-        for (ConsumerGroupListing listing : listings(ListConsumerGroupsOptions.DEFAULT, true)) {
+        for (ConsumerGroupListing listing : listings(admin.listConsumerGroups(), true)) {
             names.add(listing.groupId());
         }
         return names;
     }
 
-    private Collection<ConsumerGroupListing> listings(ListConsumerGroupsOptions options, boolean wrapped)
+    /** The groups of all types and protocols. */
+    Collection<ConsumerGroupListing> ofAllTypes() throws InterruptedException {
+        return listings(admin.listGroups(), false);
+    }
+
+    private static Collection<ConsumerGroupListing> listings(ListConsumerGroupsResult result, boolean wrapped)
             throws InterruptedException {
-        ListConsumerGroupsResult result = admin.listConsumerGroups(options);
         try {
             List<ApiException> failures = result.errors().get();
             if (failures.isEmpty()) {
@@ -84,9 +93,9 @@ final class GroupLister {
     }
 
     /**
-     * @throws UsageException when a name is no state
+     * @throws UsageException when a name is none of the valid states
      */
-    static Set<ConsumerGroupState> states(String names) {
+    static Set<ConsumerGroupState> states(String names, Set<ConsumerGroupState> valid) {
         Set<ConsumerGroupState> states = EnumSet.noneOf(ConsumerGroupState.class);
         if (names.isEmpty()) {
             return states;
@@ -94,14 +103,9 @@ final class GroupLister {
         for (String name : names.split(",")) {
             states.add(ConsumerGroupState.parse(name.trim()));
         }
-        if (states.contains(ConsumerGroupState.UNKNOWN)) {
-            StringJoiner valid = new StringJoiner(", ");
-            for (ConsumerGroupState state : ConsumerGroupState.values()) {
-                if (state != ConsumerGroupState.UNKNOWN) {
-                    valid.add(state.toString());
-                }
-            }
-            throw new UsageException("Invalid state list '" + names + "'. Valid states are: " + valid);
+        if (!valid.containsAll(states)) {
+            throw new UsageException("Invalid state list '" + names + "'. Valid states are: "
+                    + valid.stream().map(ConsumerGroupState::toString).collect(Collectors.joining(", ")));
         }
         return states;
     }

@@ -2,6 +2,7 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
+import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
@@ -20,8 +21,6 @@ import java.util.concurrent.CompletableFuture;
 /** Prints the positions of groups: one line for each partition that has a committed offset or an assigned member. */
 final class OffsetReport {
     private static final String NONE = "-";
-    private static final int WIDTH = 15;
-    private static final int PARTITION_WIDTH = 10;
 
     private final Cluster cluster;
     private final GroupDescriber describer;
@@ -34,7 +33,15 @@ final class OffsetReport {
     }
 
     /** One line. The reader is null for a partition without a member. */
-    private record Row(TopicPartition partition, MemberDescription reader, Long offset) {
+    private record Row(TopicPartition partition, MemberDescription reader, OffsetAndMetadata committed) {
+        Long offset() {
+            return committed == null ? null : committed.offset();
+        }
+
+        Integer leaderEpoch() {
+            return committed == null ? null : committed.leaderEpoch().orElse(null);
+        }
+
         String consumerId() {
             return reader == null ? NONE : reader.consumerId();
         }
@@ -48,7 +55,7 @@ final class OffsetReport {
         }
     }
 
-    void print(Collection<String> groups) throws InterruptedException {
+    void print(Collection<String> groups, boolean verbose) throws InterruptedException {
         Map<String, CompletableFuture<ConsumerGroupDescription>> asked = cluster.askDescriptions(groups);
         Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> committed =
                 cluster.askCommitted(asked.keySet());
@@ -66,7 +73,7 @@ final class OffsetReport {
             describer.announce(group);
             List<Row> ofGroup = rows.get(group.groupId());
             if (group.state() != ConsumerGroupState.DEAD && !ofGroup.isEmpty()) {
-                print(group.groupId(), ofGroup, ends);
+                print(group, ofGroup, ends, verbose);
             }
         }
     }
@@ -87,9 +94,9 @@ final class OffsetReport {
         for (MemberDescription reader : readers) {
             Set<TopicPartition> read = reader.assignment().topicPartitions();
             unread.removeAll(read);
-            addRows(rows, read, reader, committed);
+            addRows(rows, ordered(group, read), reader, committed);
         }
-        addRows(rows, unread, null, committed);
+        addRows(rows, ordered(group, unread), null, committed);
         return rows;
     }
 
@@ -98,53 +105,36 @@ final class OffsetReport {
             Collection<TopicPartition> partitions,
             MemberDescription reader,
             Map<TopicPartition, OffsetAndMetadata> committed) {
+        partitions.forEach(partition -> rows.add(new Row(partition, reader, committed.get(partition))));
+    }
+
+    private static List<TopicPartition> ordered(ConsumerGroupDescription group, Collection<TopicPartition> partitions) {
+        if (group.type() != GroupType.CLASSIC) {
+            return partitions.stream().sorted(GroupTables.BY_NAME).toList();
+        }
         List<TopicPartition> byNumber = new ArrayList<>(KafkaOrder.of(partitions));
         byNumber.sort(Comparator.comparingInt(TopicPartition::partition));
-        for (TopicPartition partition : KafkaOrder.of(byNumber)) {
-            OffsetAndMetadata offset = committed.get(partition);
-            rows.add(new Row(partition, reader, offset == null ? null : offset.offset()));
-        }
+        return KafkaOrder.of(byNumber);
     }
 
-    private void print(String group, List<Row> rows, Map<TopicPartition, Long> ends) {
-        int topicWidth = WIDTH;
-        int idWidth = WIDTH;
-        int hostWidth = WIDTH;
-        int groupWidth = Math.max(WIDTH, group.length());
-        for (Row row : rows) {
-            topicWidth = Math.max(topicWidth, row.partition().topic().length());
-            idWidth = Math.max(idWidth, row.consumerId().length());
-            hostWidth = Math.max(hostWidth, row.host().length());
+    private void print(
+            ConsumerGroupDescription group, List<Row> rows, Map<TopicPartition, Long> ends, boolean verbose) {
+        boolean classic = group.type() == GroupType.CLASSIC;
+        Table<Row> table = GroupTables.ofPartitions(rows, row -> group.groupId(), Row::partition);
+        if (verbose && !classic) {
+            table.fixed("LEADER-EPOCH", Table.WIDTH, Row::leaderEpoch);
         }
-        StringBuilder text = new StringBuilder();
-        text.append('\n').append(Columns.pad("GROUP", groupWidth));
-        text.append(' ').append(Columns.pad("TOPIC", topicWidth));
-        text.append(' ').append(numbers("PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG"));
-        text.append(' ').append(Columns.pad("CONSUMER-ID", idWidth));
-        text.append(' ').append(Columns.pad("HOST", hostWidth));
-        text.append(" CLIENT-ID");
-        for (Row row : rows) {
-            Long end = ends.get(row.partition());
-            String lag = row.offset() == null || end == null ? NONE : Long.toString(end - row.offset());
-            text.append('\n').append(Columns.pad(group, groupWidth));
-            text.append(' ').append(Columns.pad(row.partition().topic(), topicWidth));
-            text.append(' ')
-                    .append(numbers(
-                            Integer.toString(row.partition().partition()), shown(row.offset()), shown(end), lag));
-            text.append(' ').append(Columns.pad(row.consumerId(), idWidth));
-            text.append(' ').append(Columns.pad(row.host(), hostWidth));
-            text.append(' ').append(row.clientId());
-        }
-        // As in Apache's command, the last line has no line break. The next group begins with one.
-        out.print(text);
+        table.fixed("CURRENT-OFFSET", Table.WIDTH, Row::offset)
+                .fixed("LOG-END-OFFSET", Table.WIDTH, row -> ends.get(row.partition()))
+                .fixed("LAG", Table.WIDTH, row -> lag(row.offset(), ends.get(row.partition())))
+                .growing("CONSUMER-ID", Table.WIDTH, Row::consumerId)
+                .growing("HOST", Table.WIDTH, Row::host)
+                .fixed("CLIENT-ID", 0, Row::clientId);
+        // In Apache Kafka 3.9, the last line has no line break. The next group begins with one.
+        out.print(table + (classic ? "" : "\n"));
     }
 
-    private static String numbers(String partition, String offset, String end, String lag) {
-        return Columns.pad(partition, PARTITION_WIDTH) + " " + Columns.pad(offset, WIDTH) + " "
-                + Columns.pad(end, WIDTH) + " " + Columns.pad(lag, WIDTH);
-    }
-
-    private static String shown(Long number) {
-        return number == null ? NONE : number.toString();
+    private static Long lag(Long offset, Long end) {
+        return offset == null || end == null ? null : end - offset;
     }
 }

@@ -43,7 +43,7 @@ final class StreamsOffsets {
         }
         if (options.shiftBy != null) {
             Map<TopicPartition, Long> wanted = current(partitions);
-            wanted.replaceAll((partition, offset) -> OffsetResetter.shifted(offset, options.shiftBy));
+            wanted.replaceAll((partition, offset) -> ResetPlanner.shifted(offset, options.shiftBy));
             return withinLog(partitions, wanted);
         }
         if (options.toDateTime != null) {

@@ -27,12 +27,15 @@ class OptionNamesIT {
             "kafka-avro-console-producer.sh",
             "kafka-dev.sh",
             "kafka-doctor.sh",
+            "kafka-groups.sh",
+            "kafka-share-groups.sh",
             Help.SQL);
 
     /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */
     private static final Map<String, List<String>> ADDED = Map.of(
             "kafka-acls.sh", List.of("--explain="),
             "kafka-configs.sh", List.of("--group="),
+            "kafka-consumer-groups.sh", List.of("--validate-regex="),
             "kafka-e2e-latency.sh", List.of("--help"));
 
     /** Apache ignores the optional argument of this option. Ours is a flag, and a word after it is ignored too. */

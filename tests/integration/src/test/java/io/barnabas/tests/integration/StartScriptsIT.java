@@ -174,6 +174,7 @@ class StartScriptsIT {
         "org.apache.kafka.tools.GetOffsetShell, io.barnabas.tools.admin.GetOffsetShell",
         "kafka.tools.DumpLogSegments, io.barnabas.tools.dump.DumpLogSegments",
         "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand, io.barnabas.tools.groups.ConsumerGroupCommand",
+        "org.apache.kafka.tools.consumer.group.ShareGroupCommand, io.barnabas.tools.groups.ShareGroupCommand",
         "org.apache.kafka.tools.ProducerPerformance, io.barnabas.tools.load.ProducerPerformance",
         "org.apache.kafka.tools.reassign.ReassignPartitionsCommand, "
                 + "io.barnabas.tools.reassign.ReassignPartitionsCommand",

@@ -1,0 +1,49 @@
+package io.barnabas.tools.groups;
+
+import io.barnabas.cli.Syntax;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.tools.TerseException;
+import io.barnabas.tools.Tool;
+import java.io.PrintStream;
+
+/** The base of the commands for groups. It reports their failures. */
+abstract class GroupTool extends Tool {
+    GroupTool(PrintStream out, PrintStream err) {
+        super(Syntax.JOPT, out, err);
+    }
+
+    /**
+     * The start of the line on standard output by which scripts notice a failed request, because Apache's command then exits with
+     * 0. Null to report it only on standard error and exit with 1.
+     */
+    abstract String failurePrefix();
+
+    @Override
+    protected final int failed(Exception thrown) {
+        if (thrown instanceof TerseException refusal) {
+            err.println(refusal.getMessage());
+            hint(refusal.hint());
+            return FAILURE;
+        }
+        if (!(thrown instanceof GroupCommandException failure)) {
+            return super.failed(thrown);
+        }
+        String prefix = failurePrefix();
+        if (prefix != null) {
+            out.println(prefix + failure.getMessage());
+            out.flush();
+        }
+        err.println(prefix == null ? failure.getMessage() : failure.firstLine());
+        if (failure.hint() != null) {
+            hint(failure.hint());
+        } else if (failure.getCause() != null) {
+            hint(reason(failure.getCause()));
+        }
+        return prefix == null ? FAILURE : SUCCESS;
+    }
+
+    /** Prefers the cause that prevented a response, because it says more than the time-out. */
+    static Throwable reason(Throwable failure) {
+        return failure.getCause() instanceof ApiException cause ? cause : failure;
+    }
+}

@@ -1,0 +1,195 @@
+package io.barnabas.tools.groups;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.ConsumerGroupDescription;
+import io.barnabas.clients.admin.GroupType;
+import io.barnabas.clients.consumer.OffsetAndMetadata;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.TerseException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * {@code kafka-share-groups.sh} (KIP-932): lists, describes and deletes share groups and moves them to other offsets. As in Apache
+ * Kafka 4.4, a failed request is reported on standard output with the exit code 0. Our own {@code --export-offsets} exits with 1.
+ */
+@Command(
+        name = "kafka-share-groups.sh",
+        description = "Shows how far share groups have come, moves them to other offsets, and deletes them.",
+        footer = {
+            "# List the share groups",
+            "kafka-share-groups.sh --bootstrap-server localhost:9092 --list",
+            "# Let a group work through a topic from its start",
+            "kafka-share-groups.sh --bootstrap-server localhost:9092"
+                    + " --reset-offsets --group packers --topic orders --to-earliest --execute",
+            "# Show the start offset and the lag of a group in each partition",
+            "kafka-share-groups.sh --bootstrap-server localhost:9092 --describe --group packers"
+        })
+public final class ShareGroupCommand extends GroupTool {
+    private static final long DEFAULT_TIMEOUT_MS = 30_000;
+    private static final String ALTER_CALL = "alterShareGroupOffsets(api=FIND_COORDINATOR)";
+    private static final String DELETE_CALL = "deleteShareGroups(api=FIND_COORDINATOR)";
+    private static final String DELETE_OFFSETS_CALL = "deleteShareGroupOffsets(api=FIND_COORDINATOR)";
+
+    @Mixin
+    final ShareGroupCommandOptions options = new ShareGroupCommandOptions();
+
+    ShareGroupCommand(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    public static void main(String[] args) {
+        exit(new ShareGroupCommand(System.out, System.err), args);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        options.check(given());
+        try (Admin admin = options.connection.connect(options.timeoutMs, DEFAULT_TIMEOUT_MS)) {
+            ShareGroups shares = new ShareGroups(admin, out, err);
+            List<String> groups =
+                    options.scope.allGroups ? List.copyOf(shares.all().keySet()) : options.scope.groups;
+            if (options.list) {
+                shares.list(options.state);
+            } else if (options.describe) {
+                shares.describe(groups, options);
+            } else if (options.delete) {
+                delete(admin, groups);
+            } else if (options.reset) {
+                reset(new Cluster(admin), shares, groups.get(0));
+            } else if (options.deleteOffsets) {
+                deleteOffsets(admin, shares, groups.get(0));
+            } else {
+                export(new Cluster(admin), shares, groups.get(0));
+            }
+        }
+        return SUCCESS;
+    }
+
+    @Override
+    String failurePrefix() {
+        return options.exportOffsets ? null : "\nError: Executing share group command failed due to ";
+    }
+
+    private static void requireEmpty(ConsumerGroupDescription group) {
+        if (!group.members().isEmpty()) {
+            throw new TerseException(
+                    (group.type() == GroupType.SHARE ? "Share" : "Consumer") + " group '" + group.groupId()
+                            + "' is not empty.",
+                    ConnectedMembers.hint(group));
+        }
+    }
+
+    private void reset(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {
+        shares.find(group, Errors.GROUP_ID_NOT_FOUND).ifPresent(ShareGroupCommand::requireEmpty);
+        ResetPlanner.CurrentOffsets current = id -> {
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            shares.offsets(id)
+                    .forEach((partition, offset) -> offsets.put(
+                            partition, offset.startOffset() < 0 ? null : new OffsetAndMetadata(offset.startOffset())));
+            return offsets;
+        };
+        Map<TopicPartition, Long> plan =
+                new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint).plan(group);
+        if (options.target.execute && !plan.isEmpty()) {
+            for (CompletableFuture<Void> stored :
+                    cluster.admin().alterShareGroupOffsets(group, plan).values()) {
+                ShareGroups.get(stored, ALTER_CALL);
+            }
+        }
+        Map<String, Map<TopicPartition, Long>> plans = Map.of(group, plan);
+        out.println(options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans));
+    }
+
+    private void deleteOffsets(Admin admin, ShareGroups shares, String group) throws InterruptedException {
+        requireEmpty(shares.description(group));
+        Map<String, String> outcomes = new TreeMap<>();
+        for (var each :
+                admin.deleteShareGroupOffsets(group, options.scope.topics).entrySet()) {
+            try {
+                each.getValue().get();
+                outcomes.put(each.getKey(), "Successful");
+            } catch (ExecutionException e) {
+                outcomes.put(each.getKey(), "Error: " + GroupCommandException.text(e.getCause(), DELETE_OFFSETS_CALL));
+            }
+        }
+        out.println(new Table<>(outcomes.keySet())
+                .growing("TOPIC", Table.WIDTH, topic -> topic)
+                .fixed("STATUS", 0, outcomes::get));
+    }
+
+    /** Describes each group first, because DeleteGroups would also delete a group of another type. */
+    private void delete(Admin admin, List<String> groups) throws InterruptedException {
+        Map<String, String> failed = new TreeMap<>();
+        List<String> deleted = new ArrayList<>();
+        List<String> hints = new ArrayList<>();
+        for (var each : admin.describeShareGroups(groups).entrySet()) {
+            String group = each.getKey();
+            try {
+                ConsumerGroupDescription description = each.getValue().get();
+                if (description.members().isEmpty()) {
+                    admin.deleteConsumerGroups(List.of(group)).get(group).get();
+                    deleted.add("'" + group + "'");
+                } else {
+                    failed.put(
+                            group,
+                            kafkaText(Errors.NON_EMPTY_GROUP.exception("Share group '" + group + "' is not EMPTY.")));
+                    hints.add(ConnectedMembers.hint(description));
+                }
+            } catch (ExecutionException e) {
+                failed.put(group, GroupCommandException.text(e.getCause(), DELETE_CALL));
+            }
+        }
+        if (failed.isEmpty()) {
+            out.println("Deletion of requested share groups (" + String.join(", ", deleted) + ") was successful.");
+            return;
+        }
+        out.println("\nError: Deletion of some share groups failed:");
+        failed.forEach(
+                (group, reason) -> out.println("* Group '" + group + "' could not be deleted due to: " + reason));
+        if (!deleted.isEmpty()) {
+            out.println("\nThese share groups were deleted successfully: " + String.join(", ", deleted));
+        }
+        out.flush();
+        hints.forEach(this::hint);
+    }
+
+    private void export(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {
+        // While the feature is off, the group can have no working members, and brokers still tell its offsets.
+        shares.find(group, Errors.UNSUPPORTED_VERSION).ifPresent(ShareGroupCommand::requireEmpty);
+        String toGroup = options.toGroup;
+        ConsumerGroupDescription target =
+                ShareGroups.get(cluster.askDescriptions(List.of(toGroup)).get(toGroup), Cluster.DESCRIBE_CALL);
+        cluster.throwIfShareGroup(target);
+        requireEmpty(target);
+        Map<TopicPartition, Long> plan = new HashMap<>();
+        List<TopicPartition> unknown = new ArrayList<>();
+        shares.offsets(group).forEach((partition, offset) -> {
+            if (offset.startOffset() < 0) {
+                unknown.add(partition);
+            } else {
+                plan.put(partition, offset.startOffset());
+            }
+        });
+        if (plan.isEmpty()) {
+            throw new TerseException("Share group '" + group + "' has no start offsets to export.");
+        }
+        cluster.commit(toGroup, plan);
+        out.println(GroupTables.ofPlans(Map.of(toGroup, plan)));
+        out.flush();
+        if (!unknown.isEmpty()) {
+            err.println("WARN: Share group '" + group + "' has no start offset for " + unknown
+                    + ", so none was committed there.");
+            hint("to skip no record there, start the consumers with auto.offset.reset=earliest.");
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.barnabas.tools.groups;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.ConsumerGroupDescription;
+import io.barnabas.clients.admin.ConsumerGroupListing;
+import io.barnabas.clients.admin.ConsumerGroupState;
+import io.barnabas.clients.admin.GroupType;
+import io.barnabas.clients.admin.MemberDescription;
+import io.barnabas.clients.admin.SharePartitionOffset;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.Errors;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Reads share groups from the cluster and prints them as Apache Kafka 4.4 does. */
+final class ShareGroups {
+    private static final String DESCRIBE_CALL = "describeShareGroups(api=FIND_COORDINATOR)";
+    private static final String OFFSETS_CALL = "listShareGroupOffsets(api=FIND_COORDINATOR)";
+    private static final int COUNT_WIDTH = 12;
+    private static final int NUMBER_WIDTH = 13;
+    private static final int ASSIGNMENT_EPOCH_WIDTH = 17;
+
+    private final Admin admin;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    ShareGroups(Admin admin, PrintStream out, PrintStream err) {
+        this.admin = admin;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** The states of all share groups, sorted by name. */
+    Map<String, ConsumerGroupState> all() throws InterruptedException {
+        Map<String, ConsumerGroupState> states = new TreeMap<>();
+        for (ConsumerGroupListing group : new GroupLister(admin).ofAllTypes()) {
+            if (group.type().orElse(GroupType.CLASSIC) == GroupType.SHARE) {
+                states.put(group.groupId(), group.state().orElse(ConsumerGroupState.UNKNOWN));
+            }
+        }
+        return states;
+    }
+
+    /** @param stateNames with commas between them; empty for all groups, and null to omit the column */
+    void list(String stateNames) throws InterruptedException {
+        if (stateNames == null) {
+            all().keySet().forEach(out::println);
+            return;
+        }
+        Set<ConsumerGroupState> wanted = GroupLister.states(
+                stateNames, EnumSet.of(ConsumerGroupState.STABLE, ConsumerGroupState.DEAD, ConsumerGroupState.EMPTY));
+        Map<String, ConsumerGroupState> states = all();
+        states.values().removeIf(state -> !wanted.isEmpty() && !wanted.contains(state));
+        Table<String> table = new Table<>(states.keySet())
+                .growing("GROUP", Table.WIDTH, group -> group)
+                .fixed("STATE", 0, states::get);
+        out.println(table.toString().stripLeading());
+    }
+
+    ConsumerGroupDescription description(String group) throws InterruptedException {
+        return get(admin.describeShareGroups(List.of(group)).get(group), DESCRIBE_CALL);
+    }
+
+    /**
+     * Describes the group.
+     *
+     * @param tolerated the error for which it returns empty instead of failing
+     */
+    Optional<ConsumerGroupDescription> find(String group, Errors tolerated) throws InterruptedException {
+        try {
+            return Optional.of(
+                    admin.describeShareGroups(List.of(group)).get(group).get());
+        } catch (ExecutionException e) {
+            if (GroupCommandException.error(e.getCause()) == tolerated) {
+                return Optional.empty();
+            }
+            throw failure(e.getCause(), DESCRIBE_CALL);
+        }
+    }
+
+    Map<TopicPartition, SharePartitionOffset> offsets(String group) throws InterruptedException {
+        Map<TopicPartition, SharePartitionOffset> sorted = new TreeMap<>(GroupTables.BY_NAME);
+        sorted.putAll(get(admin.listShareGroupOffsets(group), OFFSETS_CALL));
+        return sorted;
+    }
+
+    static <T> T get(CompletableFuture<T> future, String call) throws InterruptedException {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw failure(e.getCause(), call);
+        }
+    }
+
+    private static GroupCommandException failure(Throwable cause, String call) {
+        String hint =
+                switch (GroupCommandException.error(cause)) {
+                    case GROUP_ID_NOT_FOUND -> "kafka-groups.sh --list shows the groups there are, with their types.";
+                    case UNSUPPORTED_VERSION ->
+                        "share groups need the feature share.version: see kafka-features.sh describe.";
+                    default -> null;
+                };
+        return GroupCommandException.ofCall(cause, call, hint);
+    }
+
+    void describe(Collection<String> groups, ShareGroupCommandOptions options) throws InterruptedException {
+        for (var asked : new TreeMap<>(admin.describeShareGroups(groups)).values()) {
+            ConsumerGroupDescription group = get(asked, DESCRIBE_CALL);
+            if (!options.members && options.state == null) {
+                printOffsets(group.groupId(), options.verbose);
+                continue;
+            }
+            if (group.members().isEmpty()) {
+                err.println("\nShare group '" + group.groupId() + "' has no active members.");
+            }
+            if (options.state != null) {
+                printState(group, options.verbose);
+            } else if (!group.members().isEmpty()) {
+                printMembers(group, options.verbose);
+            }
+        }
+    }
+
+    private void printOffsets(String group, boolean verbose) throws InterruptedException {
+        Map<TopicPartition, SharePartitionOffset> offsets = offsets(group);
+        if (offsets.isEmpty()) {
+            out.println("\nShare group '" + group + "' has no offset information.");
+            return;
+        }
+        Table<TopicPartition> table = GroupTables.ofPartitions(offsets.keySet(), row -> group, row -> row);
+        if (verbose) {
+            table.fixed(
+                    "LEADER-EPOCH", NUMBER_WIDTH, row -> known(offsets.get(row).leaderEpoch()));
+        }
+        out.println(table.fixed(
+                        "START-OFFSET",
+                        NUMBER_WIDTH,
+                        row -> known(offsets.get(row).startOffset()))
+                .fixed("LAG", 0, row -> known(offsets.get(row).lag())));
+    }
+
+    private static Long known(long number) {
+        return number < 0 ? null : number;
+    }
+
+    private void printMembers(ConsumerGroupDescription group, boolean verbose) {
+        List<MemberDescription> members = new ArrayList<>(group.members());
+        members.sort(Comparator.comparing(MemberDescription::consumerId));
+        Table<MemberDescription> table = GroupTables.ofMembers(group.groupId(), members, COUNT_WIDTH);
+        if (verbose) {
+            table.fixed(
+                    "MEMBER-EPOCH", NUMBER_WIDTH, member -> member.memberEpoch().orElseThrow());
+        }
+        out.println(table.fixed("ASSIGNMENT", 0, member -> GroupTables.text(member.assignment())));
+    }
+
+    private void printState(ConsumerGroupDescription group, boolean verbose) {
+        Table<ConsumerGroupDescription> table =
+                GroupTables.ofState(group).fixed("STATE", Table.WIDTH, ConsumerGroupDescription::state);
+        if (verbose) {
+            table.fixed("GROUP-EPOCH", COUNT_WIDTH, row -> row.groupEpoch().orElseThrow())
+                    .fixed("ASSIGNMENT-EPOCH", ASSIGNMENT_EPOCH_WIDTH, row -> row.targetAssignmentEpoch()
+                            .orElseThrow());
+        }
+        out.println(table.fixed("#MEMBERS", 0, row -> row.members().size()));
+    }
+}
