@@ -55,7 +55,7 @@ class=${1-}
 case $class in
   kafka.admin.* | kafka.tools.* | org.apache.kafka.tools.* | org.apache.zookeeper.* | io.barnabas.tools.*)
     case ${class##*.} in
-      ConsoleConsumer | ConsoleProducer) class=io.barnabas.tools.console.${class##*.} ;;
+      ConsoleConsumer | ConsoleProducer | ConsoleShareConsumer) class=io.barnabas.tools.console.${class##*.} ;;
       TopicCommand) class=io.barnabas.tools.topics.TopicCommand ;;
       BrokerApiVersionsCommand | ClusterTool | ConfigCommand | DelegationTokenCommand | DeleteRecordsCommand | \
         FeatureCommand | GetOffsetShell | LeaderElectionCommand | LogDirsCommand | ReplicaVerificationTool | \

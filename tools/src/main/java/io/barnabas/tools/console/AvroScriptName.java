@@ -11,7 +11,7 @@ final class AvroScriptName implements IParameterPreprocessor {
     @Override
     public boolean preprocess(Stack<String> args, CommandSpec command, ArgSpec option, Map<String, Object> info) {
         if (!args.isEmpty() && args.peek().startsWith("io.confluent.kafka.formatter.Avro")) {
-            command.name(command.name().replace("kafka-console-", "kafka-avro-console-"));
+            command.name(command.name().replaceFirst("kafka-console-(?!share)", "kafka-avro-console-"));
         }
         return false;
     }

@@ -11,15 +11,12 @@ import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -113,35 +110,8 @@ final class ConsoleConsumerOptions {
             })
     List<String> properties = new ArrayList<>();
 
-    @Option(
-            names = "--formatter-config",
-            paramLabel = "FILE",
-            description = "A properties file with the settings of --property, which overrides it.")
-    String formatterConfig;
-
-    @Option(
-            names = "--key-deserializer",
-            paramLabel = "CLASS",
-            description = "Decode keys with one of Kafka's deserializers, such as"
-                    + " org.apache.kafka.common.serialization.LongDeserializer. Default: print the bytes.")
-    String keyDeserializer;
-
-    @Option(names = "--value-deserializer", paramLabel = "CLASS", description = "The same for values.")
-    String valueDeserializer;
-
-    @Option(
-            names = "--formatter",
-            paramLabel = "CLASS",
-            preprocessor = AvroScriptName.class,
-            description = {
-                "Print records in another form than as text. Your own classes cannot be loaded.",
-                "io.confluent.kafka.formatter.AvroMessageFormatter prints records with a schema as JSON;"
-                        + " kafka-avro-console-consumer.sh sets it.",
-                "The package org.apache.kafka.tools.consumer has OffsetsMessageFormatter,"
-                        + " GroupMetadataMessageFormatter and TransactionLogMessageFormatter for the internal topics,"
-                        + " LoggingMessageFormatter and NoOpMessageFormatter."
-            })
-    String formatter;
+    @Mixin
+    final FormatOptions format = new FormatOptions();
 
     @Option(
             names = "--skip-message-on-error",
@@ -208,20 +178,11 @@ final class ConsoleConsumerOptions {
 
     /** The group to read in, or null when none is given. */
     private String groupId(Map<String, String> fromFile, Map<String, String> extra) {
-        List<String> groups = Stream.of(
-                        group, extra.get(ConsumerConfig.GROUP_ID), fromFile.get(ConsumerConfig.GROUP_ID))
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        if (groups.size() > 1) {
-            throw new UsageException(
-                    "The group ids do not match: '" + String.join("', '", groups) + "'",
-                    "name the group in only one of --group, --consumer-property and --consumer.config.");
-        }
-        if (partition != null && !groups.isEmpty()) {
+        String groupId = ConsoleReader.groupId(group, extra, fromFile, "--consumer-property and --consumer.config");
+        if (partition != null && groupId != null) {
             throw new UsageException("Options group and partition cannot be specified together.");
         }
-        return groups.isEmpty() ? null : groups.get(0);
+        return groupId;
     }
 
     /** The pattern of topics to read, or null. */
@@ -253,24 +214,6 @@ final class ConsoleConsumerOptions {
         throw new UsageException(
                 "The provided offset value '" + offset + "' is incorrect.",
                 "write earliest, latest or a number from 0 up.");
-    }
-
-    /** The settings of the formatter. */
-    Map<String, String> formatterSettings() throws IOException {
-        Map<String, String> settings;
-        try {
-            settings = formatterConfig == null ? new HashMap<>() : Tool.propertiesFrom(formatterConfig);
-        } catch (NoSuchFileException e) {
-            throw new UsageException("--formatter-config names no file: " + formatterConfig);
-        }
-        settings.putAll(KeyValues.parse(properties));
-        if (keyDeserializer != null) {
-            settings.put("key.deserializer", keyDeserializer);
-        }
-        if (valueDeserializer != null) {
-            settings.put("value.deserializer", valueDeserializer);
-        }
-        return settings;
     }
 
     static final class IsolationLevels extends Choices {

@@ -15,6 +15,7 @@ import java.util.Map;
 public final class DefaultMessageFormatter implements MessageFormatter {
     private static final String LOGGER = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
     private static final byte[] NO_HEADERS = bytes("NO_HEADERS");
+    private static final String NOT_PRESENT = "NOT_PRESENT";
 
     private final Map<String, String> settings;
     private final boolean printTimestamp;
@@ -22,6 +23,8 @@ public final class DefaultMessageFormatter implements MessageFormatter {
     private final boolean printValue;
     private final boolean printPartition;
     private final boolean printOffset;
+    private final boolean printDelivery;
+    private final boolean printEpoch;
     private final boolean printHeaders;
     private final byte[] separator;
     private final byte[] lineSeparator;
@@ -53,6 +56,8 @@ public final class DefaultMessageFormatter implements MessageFormatter {
         this.printValue = isTrue("print.value", true);
         this.printPartition = isTrue("print.partition", false);
         this.printOffset = isTrue("print.offset", false);
+        this.printDelivery = isTrue("print.delivery", false);
+        this.printEpoch = isTrue("print.epoch", false);
         this.printHeaders = isTrue("print.headers", false);
         this.separator = bytes(settings.getOrDefault("key.separator", "\t"));
         this.lineSeparator = bytes(settings.getOrDefault("line.separator", "\n"));
@@ -91,16 +96,25 @@ public final class DefaultMessageFormatter implements MessageFormatter {
 
     @Override
     public void write(ConsumerRecord<byte[], byte[]> record, OutputStream output) throws IOException {
+        boolean afterOffset = printDelivery || printEpoch || printHeaders || printKey || printValue;
         if (printTimestamp) {
             output.write(bytes(record.timestampType() + ":" + record.timestamp()));
-            end(output, printPartition || printOffset || printHeaders || printKey || printValue);
+            end(output, printPartition || printOffset || afterOffset);
         }
         if (printPartition) {
             output.write(bytes("Partition:" + record.partition()));
-            end(output, printOffset || printHeaders || printKey || printValue);
+            end(output, printOffset || afterOffset);
         }
         if (printOffset) {
             output.write(bytes("Offset:" + record.offset()));
+            end(output, afterOffset);
+        }
+        if (printDelivery) {
+            output.write(bytes("Delivery:" + (record.deliveryCount() > 0 ? record.deliveryCount() : NOT_PRESENT)));
+            end(output, printEpoch || printHeaders || printKey || printValue);
+        }
+        if (printEpoch) {
+            output.write(bytes("Epoch:" + (record.leaderEpoch() >= 0 ? record.leaderEpoch() : NOT_PRESENT)));
             end(output, printHeaders || printKey || printValue);
         }
         if (printHeaders) {

@@ -88,7 +88,7 @@ class AvroMessagesTest {
         output.reset();
         MessageFormatters.named(FORMATTER, settings(pairs), notices::add)
                 .write(
-                        new ConsumerRecord<>("t", 0, 0, 0, TimestampType.CREATE_TIME, 0, 0, key, value, headers, 0),
+                        new ConsumerRecord<>("t", 0, 0, 0, TimestampType.CREATE_TIME, 0, 0, key, value, headers, 0, 0),
                         output);
         return output.toString(StandardCharsets.UTF_8);
     }

@@ -67,7 +67,18 @@ class CoordinatorFormattersTest {
     void shouldShowWhatApachesFormatterShows(Case expected) throws IOException {
         MessageFormatter formatter = MessageFormatters.named(expected.formatter(), null, System.err::println);
         ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
-                "t", 0, 0, -1, TimestampType.NO_TIMESTAMP_TYPE, 0, 0, expected.key(), expected.value(), List.of(), 0);
+                "t",
+                0,
+                0,
+                -1,
+                TimestampType.NO_TIMESTAMP_TYPE,
+                0,
+                0,
+                expected.key(),
+                expected.value(),
+                List.of(),
+                0,
+                0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         if (!expected.shown().startsWith("! ")) {
             formatter.write(record, out);

@@ -23,7 +23,7 @@ class DefaultMessageFormatterTest {
 
     private static ConsumerRecord<byte[], byte[]> record(String key, byte[] value, Header... headers) {
         return new ConsumerRecord<>(
-                "t", 1, 42, 1795218158006L, TimestampType.CREATE_TIME, 0, 0, bytes(key), value, List.of(headers), 0);
+                "t", 1, 42, 1795218158006L, TimestampType.CREATE_TIME, 0, 0, bytes(key), value, List.of(headers), 0, 3);
     }
 
     private static String shown(ConsumerRecord<byte[], byte[]> record, String... settings) throws IOException {
@@ -40,6 +40,20 @@ class DefaultMessageFormatterTest {
     void shouldShowTheValueOnALine() throws IOException {
         assertEquals("paid 200\n", shown(record("alice", bytes("paid 200"))));
         assertEquals("null\n", shown(record("alice", null)));
+    }
+
+    @Test
+    void shouldShowDeliveryCountAndEpochAfterTheOffset() throws IOException {
+        assertEquals(
+                "Offset:42\tDelivery:3\tEpoch:0\tv\n",
+                shown(
+                        record("k", bytes("v")),
+                        "print.offset",
+                        "true",
+                        "print.delivery",
+                        "true",
+                        "print.epoch",
+                        "true"));
     }
 
     @Test

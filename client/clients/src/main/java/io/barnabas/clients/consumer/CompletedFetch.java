@@ -95,7 +95,7 @@ final class CompletedFetch {
         int count = 0;
         try {
             while (count < max && advance()) {
-                into.add(reader.read(partition, records, timestampType, batchEpoch));
+                into.add(reader.read(partition, records, timestampType, batchEpoch, 0));
                 pending = false;
                 nextOffset = records.offset() + 1;
                 lastEpoch = batchEpoch;
@@ -151,21 +151,21 @@ final class CompletedFetch {
         }
         batch = batches.next();
         if (checkCrcs) {
-            ensureValid();
+            ensureValid(partition, batch);
         }
         if (isWanted()) {
-            records = new BatchReader(inNewestFormat(batch), buffers);
+            records = new BatchReader(inNewestFormat(batch, buffers), buffers);
             timestampType = batch.timestampType();
             batchEpoch = batch.partitionLeaderEpoch();
         }
     }
 
     /** Logs of old brokers may have older formats. They are rare, so they are converted. */
-    private RecordBatch inNewestFormat(RecordBatch read) {
+    static RecordBatch inNewestFormat(RecordBatch read, BufferSupplier buffers) {
         return read.magic() == RecordBatch.CURRENT_MAGIC_VALUE ? read : UpConverter.convertStored(read, buffers);
     }
 
-    private void ensureValid() {
+    static void ensureValid(TopicPartition partition, RecordBatch batch) {
         if (!batch.isValid()) {
             throw new CorruptRecordException("Record batch for partition " + partition + " at offset "
                     + batch.baseOffset() + " is invalid, its checksum does not fit");

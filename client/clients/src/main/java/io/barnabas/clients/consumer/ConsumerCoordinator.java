@@ -145,9 +145,16 @@ final class ConsumerCoordinator implements GroupProtocol {
 
     private void startHeartbeats() {
         if (heartbeatThread == null) {
-            heartbeatThread = new HeartbeatThread(access.lock(), membership, client, log);
+            heartbeatThread = new HeartbeatThread(access.lock(), this::beat, log);
             heartbeatThread.start(settings.groupId());
         }
+    }
+
+    private long beat() {
+        membership.maybeLeaveForSlowness();
+        membership.tick();
+        client.poll(0);
+        return membership.waitMs();
     }
 
     private void maybeRequestRejoin() {

@@ -27,20 +27,9 @@ final class ConsumerParts<K, V> {
     private final Fetcher fetcher;
 
     ConsumerParts(ConsumerConfig config, RecordReader<K, V> reader) {
-        Map<String, Object> values = config.values();
-        ClientLogger log = log(config);
-        config.warnOfUnknown(log);
-        Metadata metadata = new Metadata(
-                ClientConfigs.durationMs(values, ClientConfigs.METADATA_MAX_AGE_MS),
-                config.retryBackoff(),
-                config.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS),
-                log);
-        client = new NetworkClient(
-                ClientConfigs.settings(values, MAX_IN_FLIGHT),
-                BootstrapServers.resolve(ClientConfigs.bootstrapServers(values), new ClientLogger("")),
-                metadata,
-                Time.SYSTEM,
-                log);
+        ClientLogger log = log("Consumer", config);
+        Metadata metadata = metadata(config, log);
+        client = client(config, metadata, log);
         subscriptions = new Subscriptions(metadata, positions, config.flag(ConsumerConfig.EXCLUDE_INTERNAL_TOPICS));
         waiter = new Waiter(client, metadata, config.retryBackoff().initialMs());
         coordinator = config.groupId() == null
@@ -69,14 +58,35 @@ final class ConsumerParts<K, V> {
                 config, client, metadata, waiter, subscriptions, positions, updates, coordinator, fetcher, reader);
     }
 
-    private static ClientLogger log(ConsumerConfig config) {
+    static Metadata metadata(ConsumerConfig config, ClientLogger log) {
+        return new Metadata(
+                ClientConfigs.durationMs(config.values(), ClientConfigs.METADATA_MAX_AGE_MS),
+                config.retryBackoff(),
+                config.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS),
+                log);
+    }
+
+    static NetworkClient client(ConsumerConfig config, Metadata metadata, ClientLogger log) {
+        return new NetworkClient(
+                ClientConfigs.settings(config.values(), MAX_IN_FLIGHT),
+                BootstrapServers.resolve(ClientConfigs.bootstrapServers(config.values()), new ClientLogger("")),
+                metadata,
+                Time.SYSTEM,
+                log);
+    }
+
+    /** Creates the consumer's logger, and warns of unknown settings. */
+    static ClientLogger log(String kind, ConsumerConfig config) {
         Map<String, Object> values = config.values();
         String clientId = (String) values.get(ClientConfigs.CLIENT_ID);
         if (clientId.isEmpty()) {
             clientId = config.groupId() == null ? "consumer-1" : "consumer-" + config.groupId() + "-1";
             values.put(ClientConfigs.CLIENT_ID, clientId);
         }
-        return new ClientLogger("[Consumer clientId=" + clientId + ", groupId=" + config.groupId() + "] ");
+        ClientLogger log =
+                new ClientLogger("[" + kind + " clientId=" + clientId + ", groupId=" + config.groupId() + "] ");
+        config.warnOfUnknown(log);
+        return log;
     }
 
     /** Drops what was fetched and closes the connections. */

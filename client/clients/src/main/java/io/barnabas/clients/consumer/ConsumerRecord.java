@@ -13,6 +13,7 @@ import java.util.List;
  * @param key null for none
  * @param value null for a tombstone
  * @param leaderEpoch of the leader that wrote it, -1 if unknown
+ * @param deliveryCount how often a share group has delivered it, from 1; 0 outside share groups
  */
 public record ConsumerRecord<K, V>(
         String topic,
@@ -25,4 +26,5 @@ public record ConsumerRecord<K, V>(
         K key,
         V value,
         List<Header> headers,
-        int leaderEpoch) {}
+        int leaderEpoch,
+        int deliveryCount) {}

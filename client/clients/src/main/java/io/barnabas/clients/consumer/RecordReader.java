@@ -23,7 +23,11 @@ final class RecordReader<K, V> {
      * @throws RecordDeserializationException when a deserializer cannot read it
      */
     ConsumerRecord<K, V> read(
-            TopicPartition partition, BatchReader record, TimestampType timestampType, int leaderEpoch) {
+            TopicPartition partition,
+            BatchReader record,
+            TimestampType timestampType,
+            int leaderEpoch,
+            int deliveryCount) {
         Header[] headers = record.headers();
         return new ConsumerRecord<>(
                 partition.topic(),
@@ -36,7 +40,8 @@ final class RecordReader<K, V> {
                 read(keyDeserializer, partition, record.offset(), record.key()),
                 read(valueDeserializer, partition, record.offset(), record.value()),
                 headers.length == 0 ? List.of() : List.of(headers),
-                leaderEpoch);
+                leaderEpoch,
+                deliveryCount);
     }
 
     private static <T> T read(Deserializer<T> deserializer, TopicPartition partition, long offset, byte[] data) {

@@ -236,6 +236,7 @@ class StartScriptsIT {
                 "zookeeper-server-start.sh",
                 "kafka-console-consumer.sh",
                 "kafka-console-producer.sh",
+                "kafka-console-share-consumer.sh",
                 "kafka-streams-application-reset.sh",
                 "kafka-verifiable-consumer.sh",
                 "kafka-verifiable-producer.sh"

@@ -1,10 +1,10 @@
 package io.barnabas.clients.consumer.group;
 
 import io.barnabas.clients.ClientLogger;
-import io.barnabas.clients.NetworkClient;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * Sends heartbeats while the application processes its records. It uses the network only if it gets the consumer's lock without
@@ -17,18 +17,17 @@ public final class HeartbeatThread implements Runnable {
     private static final long LONGEST_WAIT_MS = 1000;
 
     private final ReentrantLock lock;
-    private final Membership membership;
-    private final NetworkClient client;
+    private final LongSupplier work;
     private final ClientLogger log;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
      * @param lock guards membership and client
+     * @param work sends what is due without blocking, and returns the ms until it should run again
      */
-    public HeartbeatThread(ReentrantLock lock, Membership membership, NetworkClient client, ClientLogger log) {
+    public HeartbeatThread(ReentrantLock lock, LongSupplier work, ClientLogger log) {
         this.lock = lock;
-        this.membership = membership;
-        this.client = client;
+        this.work = work;
         this.log = log;
     }
 
@@ -66,10 +65,7 @@ public final class HeartbeatThread implements Runnable {
             if (closed.getCount() == 0) {
                 return BUSY_MS;
             }
-            membership.maybeLeaveForSlowness();
-            membership.tick();
-            client.poll(0);
-            return membership.waitMs();
+            return work.getAsLong();
         } finally {
             lock.unlock();
         }
