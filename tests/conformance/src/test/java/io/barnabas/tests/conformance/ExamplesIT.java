@@ -52,7 +52,15 @@ class ExamplesIT {
     @BeforeAll
     void createTopicsAndOrders(@TempDir Path folder) throws ExecutionException, InterruptedException {
         work = folder;
-        server = Server.start(Server.Broker.BARNABAS, work, "", cluster -> List.of("auto.create.topics.enable=false"));
+        server = Server.start(
+                Server.Broker.BARNABAS,
+                work,
+                "",
+                cluster -> List.of(
+                        "auto.create.topics.enable=false",
+                        "share.coordinator.state.topic.num.partitions=1",
+                        "group.share.min.heartbeat.interval.ms=500",
+                        "group.share.heartbeat.interval.ms=500"));
         client = new ClientProgram(Map.of("bootstrap.servers", server.bootstrap()), "");
         runToEnd(Example.java("OrderTopics", work));
         for (int number = 1; number <= 12; number++) {
@@ -226,6 +234,32 @@ class ExamplesIT {
         runUntil(Example.java("OrdersPerMinute", work), "orders-per-minute", counts -> counts.stream()
                 .collect(toMap(Event::key, Event::value, (before, after) -> after))
                 .equals(expected));
+    }
+
+    @Test
+    void shouldRetryAJobAndGiveUpAnother() {
+        try (RunningProcess queue = Example.java("ShippingQueue", work).start(work, server.bootstrap())) {
+            // When
+            assertEquals(0, queue.awaitExit(LIMIT), queue::transcript);
+
+            // Then
+            assertEquals(
+                    List.of(
+                            "parcel-1 shipped in attempt 1",
+                            "parcel-2 failed in attempt 1",
+                            "parcel-2 shipped in attempt 2",
+                            "parcel-3 shipped in attempt 1",
+                            "parcel-4 failed in attempt 1",
+                            "parcel-4 failed in attempt 2",
+                            "parcel-4 failed in attempt 3",
+                            "parcel-4 is a dead letter: Atlantis",
+                            "parcel-5 shipped in attempt 1",
+                            "parcel-6 shipped in attempt 1"),
+                    queue.out().stream()
+                            .map(line -> line.replaceFirst(" \\(worker \\d\\)", ""))
+                            .sorted()
+                            .toList());
+        }
     }
 
     private static Example installed(Optional<Example> example) {
