@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Stream;
@@ -78,8 +79,15 @@ final class DevelopmentServer implements AutoCloseable {
         settings.put("offsets.topic.replication.factor", "1");
         settings.put("transaction.state.log.replication.factor", "1");
         settings.put("transaction.state.log.min.isr", "1");
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
         // A group starts with its first member.
         settings.put("group.initial.rebalance.delay.ms", "0");
+        // Members of consumer groups and share groups learn of their partitions only through heartbeats.
+        for (String type : List.of("consumer", "share")) {
+            settings.put("group." + type + ".heartbeat.interval.ms", "500");
+            settings.put("group." + type + ".min.heartbeat.interval.ms", "500");
+            settings.put("group." + type + ".assignment.interval.ms", "0");
+        }
         // The computer does other things as well.
         settings.put("barnabas.slow.request.ms", "0");
         for (String override : options.overrides) {

@@ -71,12 +71,19 @@ public final class EmbeddedCluster implements ClusterRuntime {
         settings.put("transaction.state.log.num.partitions", "1");
         settings.put("transaction.state.log.replication.factor", replicas);
         settings.put("transaction.state.log.min.isr", count > 1 ? "2" : "1");
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
         // Brokers only stop in order here.
         settings.put(BarnabasConfigs.FAILURE_DETECTION_ENABLE.name(), "false");
         // Machines that run tests are often busy.
         settings.put(BarnabasConfigs.SLOW_REQUEST_MS.name(), "0");
         // A group starts with its first member.
         settings.put("group.initial.rebalance.delay.ms", "0");
+        // Members of consumer groups and share groups learn of their partitions only through heartbeats.
+        for (String type : List.of("consumer", "share")) {
+            settings.put("group." + type + ".heartbeat.interval.ms", "500");
+            settings.put("group." + type + ".min.heartbeat.interval.ms", "500");
+            settings.put("group." + type + ".assignment.interval.ms", "0");
+        }
         return settings;
     }
 
