@@ -95,8 +95,11 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
     @Override
     public void write(ConsumerRecord<byte[], byte[]> record, OutputStream output) throws IOException {
         JsonObject key = null;
+        boolean isKnown = true;
         if (record.key() != null) {
             CoordinatorRecord read = CoordinatorRecord.of(record.key());
+            // Only the key says what the value is. Kafka 4's groups have types of their own.
+            isKnown = read.kind() != CoordinatorRecord.Kind.UNKNOWN;
             key = key(new JsonObject().with("version", read.version()), read);
             if (key == null) {
                 return;
@@ -105,7 +108,7 @@ abstract class CoordinatorJsonFormatter implements MessageFormatter {
         JsonObject value = null;
         if (record.value() != null) {
             CoordinatorRecord read = CoordinatorRecord.of(record.value());
-            JsonObject data = value(read);
+            JsonObject data = isKnown ? value(read) : null;
             value = new JsonObject().with("version", read.version());
             value = data == null ? value.with("data", UNKNOWN) : value.with("data", data);
         }
