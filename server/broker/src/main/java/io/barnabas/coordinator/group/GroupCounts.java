@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.group;
 
 import io.barnabas.coordinator.group.common.Group;
-import io.barnabas.coordinator.group.modern.ModernGroup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Numbers of groups and offsets.
  *
- * @param groupsByState by the name of the state, without states that no group has. For the groups of Kafka 4, their type
- *     and a space come first
+ * @param groupsByState by the type, a space, and the name of the state, without states that no group has
  * @param offsets committed offsets of all groups
  */
 public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
@@ -21,8 +19,7 @@ public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
     static GroupCounts of(List<Group> groups, int offsets) {
         Map<String, Integer> byState = new HashMap<>();
         for (Group group : groups) {
-            String prefix = group instanceof ModernGroup ? group.type() + " " : "";
-            byState.merge(prefix + group.stateName(), 1, Integer::sum);
+            byState.merge(group.type() + " " + group.stateName(), 1, Integer::sum);
         }
         return new GroupCounts(byState, offsets);
     }
@@ -40,13 +37,16 @@ public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {
         return new GroupCounts(groups, offsets);
     }
 
-    /** The number of groups in all states. */
-    public int groups() {
-        return groupsByState.values().stream().mapToInt(Integer::intValue).sum();
+    /** The number of groups of a type in all states: {@code classic}, {@code consumer} or {@code share}. */
+    public int groups(String type) {
+        return groupsByState.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(type + " "))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
     }
 
-    /** The number of groups in the state of that name. */
-    public int groupsIn(String state) {
-        return groupsByState.getOrDefault(state, 0);
+    /** The number of groups of a type in the state of that name. */
+    public int groupsIn(String type, String state) {
+        return groupsByState.getOrDefault(type + " " + state, 0);
     }
 }

@@ -1,16 +1,20 @@
 package io.barnabas.server.coordinator.group;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.OffsetCommitValue;
+import io.barnabas.common.message.ShareGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.metrics.Readings;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.GroupCounts;
 import io.barnabas.server.coordinator.runtime.ShardMeters;
 import io.barnabas.server.metrics.PurgatoryMetrics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,6 +27,16 @@ import java.util.function.ToIntFunction;
 final class GroupMetrics {
     /** Many values are read together. They are counted once. */
     private static final long MAX_AGE_NS = 1_000_000_000;
+
+    private static final String TYPE = "group-coordinator-metrics";
+    private static final String CLASSIC = "classic";
+    private static final Map<String, List<String>> STATES = Map.of(
+            CLASSIC,
+            List.of("PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Empty"),
+            "consumer",
+            List.of("Assigning", "Reconciling", "Stable", "Dead", "Empty"),
+            "share",
+            List.of("Stable", "Dead", "Empty"));
 
     private final Consumer<Consumer<GroupCounts>> source;
     private final Time time;
@@ -42,15 +56,35 @@ final class GroupMetrics {
      */
     static void register(Metrics metrics, Consumer<Consumer<GroupCounts>> source, Time time) {
         GroupMetrics groups = new GroupMetrics(source, time);
-        groups.add(metrics, "NumGroups", GroupCounts::groups);
+        // As in Apache Kafka 4, the older names count only classic groups.
+        groups.add(metrics, "NumGroups", counts -> counts.groups(CLASSIC));
         groups.add(metrics, "NumOffsets", GroupCounts::offsets);
-        for (String state : List.of("PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Empty")) {
-            groups.add(metrics, "NumGroups" + state, counts -> counts.groupsIn(state));
+        for (String state : STATES.get(CLASSIC)) {
+            groups.add(metrics, "NumGroups" + state, counts -> counts.groupsIn(CLASSIC, state));
         }
         PurgatoryMetrics.register(metrics, "Rebalance", () -> {
             GroupCounts counts = groups.counts();
-            return counts.groupsIn("PreparingRebalance") + counts.groupsIn("CompletingRebalance");
+            return counts.groupsIn(CLASSIC, "PreparingRebalance") + counts.groupsIn(CLASSIC, "CompletingRebalance");
         });
+        groups.addByType(metrics);
+    }
+
+    /** The MBeans of Apache Kafka 4: one for each type, and one for each state with an attribute for each type. */
+    private void addByType(Metrics metrics) {
+        MetricName name = MetricName.of("kafka.server", TYPE, "");
+        Map<String, Map<String, Gauge>> byState = new HashMap<>();
+        for (Map.Entry<String, List<String>> states : STATES.entrySet()) {
+            String type = states.getKey();
+            Gauge all = () -> counts().groups(type);
+            metrics.readings(name.with("protocol", type), new Readings(Map.of("group-count", all)));
+            for (String state : states.getValue()) {
+                byState.putIfAbsent(state, new HashMap<>());
+                byState.get(state).put(type + "-group-count", () -> counts().groupsIn(type, state));
+            }
+        }
+        for (Map.Entry<String, Map<String, Gauge>> state : byState.entrySet()) {
+            metrics.readings(name.with("state", state.getKey()), new Readings(state.getValue()));
+        }
     }
 
     private void add(Metrics metrics, String name, ToIntFunction<GroupCounts> value) {
@@ -68,20 +102,26 @@ final class GroupMetrics {
         return last;
     }
 
-    /** Counts commits and rebalances by their records. A commit counts once, also for many partitions. */
+    /** Counts commits and rebalances by their records. In Kafka 4's groups, each new target is a rebalance. A commit counts once, also for many partitions. */
     static ShardMeters meters(Metrics metrics) {
-        Meter commits = metrics.attribute(new Meter("commits"));
-        Meter rebalances = metrics.attribute(new Meter("rebalances"));
-        Map<String, Gauge> attributes = Map.of(
-                "offset-commit-count", () -> (double) commits.count(),
-                "offset-commit-rate", () -> commits.rate(1),
-                "group-completed-rebalance-count", () -> (double) rebalances.count(),
-                "group-completed-rebalance-rate", () -> rebalances.rate(1));
+        Map<String, Gauge> attributes = new HashMap<>();
+        Meter commits = meter(metrics, "offset-commit", attributes);
+        Meter classic = meter(metrics, "group-completed-rebalance", attributes);
+        Meter consumer = meter(metrics, "consumer-group-rebalance", attributes);
+        Meter share = meter(metrics, "share-group-rebalance", attributes);
         return ShardMeters.register(
-                metrics, "group-coordinator-metrics", attributes, records -> count(records, commits, rebalances));
+                metrics, TYPE, attributes, records -> count(records, commits, classic, consumer, share));
     }
 
-    private static void count(List<CoordinatorRecord> records, Meter commits, Meter rebalances) {
+    private static Meter meter(Metrics metrics, String name, Map<String, Gauge> attributes) {
+        Meter meter = metrics.attribute(new Meter("events"));
+        attributes.put(name + "-count", () -> (double) meter.count());
+        attributes.put(name + "-rate", () -> meter.rate(1));
+        return meter;
+    }
+
+    private static void count(
+            List<CoordinatorRecord> records, Meter commits, Meter classic, Meter consumer, Meter share) {
         if (records.stream().anyMatch(record -> record.value() instanceof OffsetCommitValue)) {
             commits.mark();
         }
@@ -89,7 +129,14 @@ final class GroupMetrics {
             if (record.value() instanceof GroupMetadataValue group
                     && !group.members().isEmpty()) {
                 // Written when the leader of a new generation has assigned the partitions.
-                rebalances.mark();
+                classic.mark();
+            } else if (record.value() instanceof ConsumerGroupTargetAssignmentMetadataValue target
+                    && target.assignmentTimestamp() > 0) {
+                // The empty target of a new group has no timestamp, because it was not computed.
+                consumer.mark();
+            } else if (record.value() instanceof ShareGroupTargetAssignmentMetadataValue target
+                    && target.assignmentTimestamp() > 0) {
+                share.mark();
             }
         }
     }

@@ -42,28 +42,28 @@ class GroupCountsTest {
         commit("b", 0);
 
         // Then
-        assertEquals(new GroupCounts(Map.of("Empty", 2), 3), count());
+        assertEquals(new GroupCounts(Map.of("classic Empty", 2), 3), count());
 
         // When
         partition.run(shard -> shard.deleteGroup(partition.from(), "a", response -> {}), error -> {});
 
         // Then
-        assertEquals(new GroupCounts(Map.of("Empty", 1), 1), count());
+        assertEquals(new GroupCounts(Map.of("classic Empty", 1), 1), count());
     }
 
     @Test
     void shouldAddUpWhatThePartitionsAnswered() {
         // Given
-        GroupCounts one = new GroupCounts(Map.of("Empty", 2, "Stable", 1), 7);
-        GroupCounts other = new GroupCounts(Map.of("Stable", 3), 1);
+        GroupCounts one = new GroupCounts(Map.of("classic Empty", 2, "classic Stable", 1), 7);
+        GroupCounts other = new GroupCounts(Map.of("classic Stable", 3), 1);
 
         // When
         GroupCounts sum = GroupCounts.sum(Arrays.asList(one, null, other));
 
         // Then
-        assertEquals(6, sum.groups());
-        assertEquals(4, sum.groupsIn("Stable"));
-        assertEquals(0, sum.groupsIn("Dead"));
+        assertEquals(6, sum.groups("classic"));
+        assertEquals(4, sum.groupsIn("classic", "Stable"));
+        assertEquals(0, sum.groupsIn("classic", "Dead"));
         assertEquals(8, sum.offsets());
     }
 }

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.ConsumerGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.message.GroupMetadataKey;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.GroupMetadataValue.MemberMetadata;
 import io.barnabas.common.message.OffsetCommitValue;
+import io.barnabas.common.message.ShareGroupTargetAssignmentMetadataValue;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -22,7 +24,19 @@ import org.junit.jupiter.api.Test;
 
 class GroupMetricsTest {
     private final Metrics metrics = new Metrics();
-    private GroupCounts now = new GroupCounts(Map.of("Stable", 2, "PreparingRebalance", 1), 5);
+    private GroupCounts now = new GroupCounts(
+            Map.of(
+                    "classic Stable",
+                    2,
+                    "classic PreparingRebalance",
+                    1,
+                    "consumer Stable",
+                    4,
+                    "consumer Empty",
+                    3,
+                    "share Empty",
+                    6),
+            5);
     private long nowMs;
     private int counted;
 
@@ -43,6 +57,12 @@ class GroupMetricsTest {
         return ((Gauge) metrics.get(metric)).value();
     }
 
+    private Object attribute(String tag, String value, String attribute) {
+        MetricName name =
+                MetricName.of("kafka.server", "group-coordinator-metrics", "").with(tag, value);
+        return ((Readings) metrics.get(name)).attributes().get(attribute).value();
+    }
+
     @Test
     void shouldCountOnceForAllValuesThatAreReadTogether() {
         // Given
@@ -60,6 +80,10 @@ class GroupMetricsTest {
         assertEquals(1, value("NumGroupsPreparingRebalance"));
         assertEquals(0, value("NumGroupsDead"));
         assertEquals(5, value("NumOffsets"));
+        assertEquals(3, attribute("protocol", "classic", "group-count"));
+        assertEquals(7, attribute("protocol", "consumer", "group-count"));
+        assertEquals(4, attribute("state", "Stable", "consumer-group-count"));
+        assertEquals(6, attribute("state", "Empty", "share-group-count"));
         assertEquals(1, counted);
 
         // When
@@ -88,12 +112,20 @@ class GroupMetricsTest {
                         commit,
                         commit,
                         record(group),
+                        record(new ConsumerGroupTargetAssignmentMetadataValue()),
+                        record(new ConsumerGroupTargetAssignmentMetadataValue().setAssignmentTimestamp(1)),
+                        record(new ShareGroupTargetAssignmentMetadataValue().setAssignmentTimestamp(1)),
+                        record(new ShareGroupTargetAssignmentMetadataValue().setAssignmentTimestamp(2)),
                         record(new GroupMetadataValue()),
                         GroupRecords.offsetTombstone("g", new TopicPartition("t", 0))));
 
         // Then
         Readings readings = (Readings) metrics.get(MetricName.of("kafka.server", "group-coordinator-metrics", ""));
         assertEquals(1.0, readings.attributes().get("offset-commit-count").value());
+        assertEquals(
+                1.0, readings.attributes().get("consumer-group-rebalance-count").value());
+        assertEquals(
+                2.0, readings.attributes().get("share-group-rebalance-count").value());
         assertEquals(
                 1.0,
                 readings.attributes().get("group-completed-rebalance-count").value());

@@ -102,6 +102,12 @@ class MBeansIT {
                     "Apache has these from the first time-out on.",
                     "type=DelayedDeleteRecordsMetrics,name=ExpiresPerSec is additional",
                     "type=DelayedProduceMetrics,name=ExpiresPerSec is additional"),
+            new Omission(
+                    "These are from Apache Kafka 4.",
+                    "type=group-coordinator-metrics,protocol=",
+                    "type=group-coordinator-metrics,state=",
+                    "type=group-coordinator-metrics consumer-group-rebalance-",
+                    "type=group-coordinator-metrics share-group-rebalance-"),
             new Omission("Apache has no share coordinator with ZooKeeper.", "type=share-coordinator-metrics"),
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
