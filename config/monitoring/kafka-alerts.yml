@@ -148,6 +148,7 @@ groups:
           description: >-
             The consumers are slower than the producers, or they have stopped. To see them:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
+            (for a share group, use the console)
 
       - alert: KafkaConsumersMissing
         expr: >-
@@ -160,6 +161,17 @@ groups:
           description: >-
             Start the consumers. To delete a group that nobody needs:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group {{ $labels.consumergroup }}
+            (for a share group, use the console)
+
+      - alert: KafkaDeadLettersNotWritten
+        expr: kafka_server_sharepartitionmetrics_archivingmessagecount > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Share group {{ $labels.group }} has {{ $value | humanize }} records of topic {{ $labels.topic }} that wait for their dead letter"
+          description: >-
+            No record is lost, but the group stops in partition {{ $labels.partition }} when it reaches share.partition.max.record.locks.
+            logs/server.log of {{ $labels.instance }} says why the dead-letter topic cannot be written.
 
       - alert: KafkaRequestThreadsBusy
         expr: kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent < 0.2

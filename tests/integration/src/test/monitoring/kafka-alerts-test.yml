@@ -24,6 +24,7 @@ tests:
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 0+0x60}
+      - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 3+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 864000+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 0+0x60}
       - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
@@ -49,6 +50,7 @@ tests:
           - {labels: '{alertname="KafkaFileDescriptorsExhausted"}', value: 1}
           - {labels: '{alertname="KafkaConsumerLagGrows"}', value: 1}
           - {labels: '{alertname="KafkaConsumersMissing"}', value: 1}
+          - {labels: '{alertname="KafkaDeadLettersNotWritten"}', value: 1}
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
           - {labels: '{alertname="KafkaCertificateExpires"}', value: 1}
           - {labels: '{alertname="ZooKeeperServerDown"}', value: 1}
@@ -76,6 +78,7 @@ tests:
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 1+0x60}
+      - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 0+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 8640000+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 1+0x60}
       - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}

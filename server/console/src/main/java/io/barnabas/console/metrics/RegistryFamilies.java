@@ -13,6 +13,7 @@ import io.barnabas.common.metrics.Timer;
 import io.barnabas.console.metrics.Family.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,13 +39,30 @@ final class RegistryFamilies {
      */
     static Collection<Family<Series>> of(Metrics metrics, boolean allPartitions) {
         RegistryFamilies families = new RegistryFamilies();
-        metrics.forEach(families::add);
+        Map<MetricName, Metric> ofShares = new HashMap<>();
+        metrics.forEach((name, metric) -> {
+            if (name.type().equals("SharePartitionMetrics")) {
+                ofShares.put(name, metric);
+            } else {
+                families.add(name, metric);
+            }
+        });
+        // Clients choose how many groups there are.
+        boolean fit = ofShares.size() <= PartitionFamilies.MAX_PARTITIONS;
+        ofShares.entrySet().stream()
+                .filter(each -> allPartitions || fit || hasWaitingDeadLetters(each.getKey(), each.getValue()))
+                .limit(allPartitions ? Long.MAX_VALUE : PartitionFamilies.MAX_PARTITIONS)
+                .forEach(each -> families.add(each.getKey(), each.getValue()));
         List<NamedGauge> ofPartitions = new ArrayList<>();
         metrics.forEachOfSources(ofPartitions::add);
         if (allPartitions || ofPartitions.size() <= PartitionFamilies.MAX_PARTITIONS) {
             ofPartitions.forEach(gauge -> families.add(gauge.name(), gauge));
         }
         return families.byName.values();
+    }
+
+    private static boolean hasWaitingDeadLetters(MetricName name, Metric metric) {
+        return name.name().equals("ArchivingMessageCount") && ((Number) ((Gauge) metric).value()).longValue() > 0;
     }
 
     private void add(MetricName name, Metric metric) {

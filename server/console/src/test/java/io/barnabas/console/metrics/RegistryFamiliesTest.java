@@ -28,6 +28,16 @@ class RegistryFamiliesTest {
     }
 
     @Test
+    void shouldShowOnlyWaitingDeadLettersOfManyShareGroups() throws IOException {
+        MetricName waiting = MetricName.of("kafka.server", "SharePartitionMetrics", "ArchivingMessageCount");
+        metrics.gauge(waiting.with("group", "a\"}\n"), () -> 2L);
+        for (int i = 0; i < PartitionFamilies.MAX_PARTITIONS; i++) {
+            metrics.gauge(waiting.with("group", "g" + i), () -> 0L);
+        }
+        assertSamples("kafka_server_sharepartitionmetrics_archivingmessagecount{group=\"a\\\"}\\n\"} 2");
+    }
+
+    @Test
     void shouldShowGauges() throws IOException {
         metrics.gauge(MetricName.of("kafka.server", "ReplicaManager", "UnderReplicatedPartitions"), () -> 2);
         metrics.gauge(MetricName.of("kafka.coordinator.group", "GroupMetadataManager", "NumGroupsStable"), () -> 4L);
