@@ -2,13 +2,16 @@
 @import io.barnabas.console.groups.GroupPage.Group
 @param Frame frame
 @param Group page
+!{boolean share = page.type().equals("share");}
+!{boolean hasTargets = page.type().equals("consumer");}
 @template.layout(frame = frame, content = @`
   <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
-    <h1>Consumer group ${page.id()}</h1>
+    <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
     @if(!page.explanation().isEmpty())
       <p>${page.explanation()}</p>
     @endif
     <dl class="facts">
+      <div><dt>Type</dt><dd>${page.type()}</dd></div>
       <div><dt>State</dt><dd>${page.state()}</dd></div>
       <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
       <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
@@ -18,13 +21,25 @@
     @if(!page.members().isEmpty())
       <h2>Members</h2>
       <table>
-        <thead><tr><th>Client id</th><th class="number">Lag</th><th>Partitions</th><th>Host</th><th>Member id</th></tr></thead>
+        <thead><tr>
+          <th>Client id</th>
+          <th class="number">Lag</th>
+          <th>Partitions</th>
+          @if(hasTargets)
+            <th>Target</th>
+          @endif
+          <th>Host</th>
+          <th>Member id</th>
+        </tr></thead>
         <tbody>
         @for(var member : page.members())
           <tr>
             <td>${member.clientId()}</td>
             <td class="number">${member.lag()}</td>
             <td>${member.partitions()}</td>
+            @if(hasTargets)
+              <td>${member.target()}</td>
+            @endif
             <td>${member.host()}</td>
             <td><small>${member.id()}</small></td>
           </tr>
@@ -39,9 +54,9 @@
           <th><a href="${page.byPartition()}">Partition</a></th>
           <th class="number"><a href="${page.byLag()}">Lag</a></th>
           <th class="number">Time lag</th>
-          <th class="number">Committed</th>
+          <th class="number">${share ? "Start offset" : "Committed"}</th>
           <th class="number">End</th>
-          <th>Client id</th>
+          <th>${share ? "" : "Client id"}</th>
           <th></th>
         </tr></thead>
         <tbody>
@@ -59,7 +74,7 @@
             <td class="number">${partition.timeLag()}</td>
             <td class="number">${partition.committed()}</td>
             <td class="number">${partition.end()}</td>
-            <td>${partition.reader()}</td>
+            <td>${share ? "" : partition.reader()}</td>
             <td>
               @if(!partition.problem().isEmpty())
                 <mark>${partition.problem()}</mark>
@@ -70,6 +85,16 @@
         </tbody>
       </table>
       @template.paging(slice = page.partitions())
+    @endif
+    @if(!page.settings().isEmpty())
+      <h2>Settings</h2>
+      <table>
+        <tbody>
+        @for(var setting : page.settings())
+          <tr><td>${setting.name()}</td><td>${setting.value() == null || setting.value().isEmpty() ? "none" : setting.value()}</td></tr>
+        @endfor
+        </tbody>
+      </table>
     @endif
   </section>
   @if(!page.resetTopics().isEmpty())

@@ -2,7 +2,7 @@
 @import java.util.List
 @param List<Row> rows
 <table>
-  <thead><tr><th>Group</th><th class="number">Lag</th><th class="number">Time lag</th><th class="number">Members</th><th>State</th></tr></thead>
+  <thead><tr><th>Group</th><th class="number">Lag</th><th class="number">Time lag</th><th class="number">Members</th><th>State</th><th>Type</th></tr></thead>
   <tbody>
   @for(var group : rows)
     <tr>
@@ -11,12 +11,13 @@
       <td class="number">${group.timeLag()}</td>
       <td class="number">${group.members()}</td>
       <td>
-        @if(group.state().endsWith("Rebalance"))
+        @if(group.state().matches(".*Rebalance|Assigning|Reconciling"))
           <mark>${group.state()}</mark>
         @else
           ${group.state()}
         @endif
       </td>
+      <td>${group.type()}</td>
     </tr>
   @endfor
   </tbody>

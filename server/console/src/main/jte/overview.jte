@@ -28,7 +28,9 @@
         <article class="${problem.isSevere() ? "problem bad" : "problem"}">
           <h3>${problem.title()}</h3>
           <p>${problem.explanation()}</p>
-          <pre><code>${problem.command()}</code></pre>
+          @if(!problem.command().isEmpty())
+            <pre><code>${problem.command()}</code></pre>
+          @endif
         </article>
       @endfor
     @endif

@@ -29,6 +29,7 @@ import io.barnabas.server.controlplane.ControllerFinder;
 import io.barnabas.server.controlplane.LinkToController;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.group.ShareProgress;
 import io.barnabas.server.coordinator.transaction.CoordinatorVerifier;
 import io.barnabas.server.feature.ClusterFeature;
 import io.barnabas.server.fetch.FetchSessionCache;
@@ -399,6 +400,10 @@ public final class Broker {
 
     public GroupCoordinator groupCoordinator() {
         return features.groupCoordinator();
+    }
+
+    public ShareProgress shareProgress() {
+        return features.shareProgress();
     }
 
     /**

@@ -94,6 +94,7 @@ public final class BrokerFeatures {
     private ShareStateStore shareStates;
     private HighWatermarks highWatermarks;
     private GroupCoordinator groups;
+    private ShareProgress shareProgress;
     private TransactionCoordinator transactions;
     private DelegationTokens tokens;
 
@@ -257,10 +258,10 @@ public final class BrokerFeatures {
     }
 
     private Feature createShareGroups() {
-        ShareProgress progress = new ShareProgress(groups, shareStates, highWatermarks, metadataCache);
+        shareProgress = new ShareProgress(groups, shareStates, highWatermarks, metadataCache);
         return new Feature(
                 "the share groups",
-                services -> GroupHandlers.ofShareGroups(services, groups, clusterFeatures, progress),
+                services -> GroupHandlers.ofShareGroups(services, groups, clusterFeatures, shareProgress),
                 () -> {});
     }
 
@@ -367,6 +368,10 @@ public final class BrokerFeatures {
 
     public GroupCoordinator groupCoordinator() {
         return groups;
+    }
+
+    public ShareProgress shareProgress() {
+        return shareProgress;
     }
 
     public ShareStateStore shareStates() {

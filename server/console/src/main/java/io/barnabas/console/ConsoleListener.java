@@ -108,7 +108,8 @@ public final class ConsoleListener implements HttpListener {
 
     private void addMonitoring(BrokerView broker, PartitionOffsets offsets, Access access) {
         GroupLag groups = closeLater(new GroupLag(
-                new CoordinatedGroups(broker.broker().groupCoordinator()),
+                new CoordinatedGroups(
+                        broker.broker().groupCoordinator(), broker.broker().shareProgress()),
                 partitions -> offsets.find(partitions, PartitionOffsets.LATEST),
                 broker.time()));
         MetricsPage metrics = new MetricsPage(broker, groups);

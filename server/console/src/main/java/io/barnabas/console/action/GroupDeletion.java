@@ -4,17 +4,17 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DeleteGroupsRequestData;
 import io.barnabas.common.message.DeleteGroupsResponseData;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupDescription;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import java.util.List;
 
-/** Deletes a consumer group without members. */
+/** Deletes a group without members. */
 final class GroupDeletion implements Action {
     private static final int MAX_VERSION = 2;
 
@@ -30,10 +30,10 @@ final class GroupDeletion implements Action {
     public Plan plan(Request request, User user) {
         String group = request.parameter("group");
         requirePermission(user, group);
-        DescribedGroup described = groups.describe(List.of(group)).get(group);
+        GroupDescription described = groups.describe(List.of(group)).get(group);
         if (described == null) {
             throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
-        } else if (described.groupState().equals("Dead")) {
+        } else if (!described.exists()) {
             throw new ActionException("There is no group " + group + ".");
         } else if (!described.members().isEmpty()) {
             throw new ActionException("The group has "
@@ -41,7 +41,8 @@ final class GroupDeletion implements Action {
         }
         return new Plan(
                 "Delete group " + group,
-                "Its offsets are deleted for good. If its consumers start again, they skip messages or read them again, as auto.offset.reset says.",
+                "Its offsets are deleted for good. If its consumers start again, they skip messages or read them again, as "
+                        + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.",
                 List.of(),
                 List.of(),
                 List.of(),

@@ -3,7 +3,6 @@ package io.barnabas.console.action;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import io.barnabas.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -14,6 +13,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupDescription;
 import io.barnabas.console.groups.GroupOffset;
 import io.barnabas.console.groups.GroupPage;
 import io.barnabas.console.page.Format;
@@ -104,16 +104,19 @@ final class OffsetReset implements Action {
     }
 
     private void requireNoMembers(String group) {
-        DescribedGroup described = groups.describe(List.of(group)).get(group);
+        GroupDescription described = groups.describe(List.of(group)).get(group);
         if (described == null) {
             throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
+        }
+        if (described.isShareGroup()) {
+            throw new ActionException("The console cannot reset the offsets of a share group.");
         }
         if (!described.members().isEmpty()) {
             throw new ActionException("The group has "
                     + Format.count(described.members().size(), "member")
                     + ", and would overwrite the new offsets. Stop its members first. One of them is "
                     + described.members().get(0).clientId() + " on "
-                    + described.members().get(0).clientHost() + ".");
+                    + described.members().get(0).host() + ".");
         }
     }
 

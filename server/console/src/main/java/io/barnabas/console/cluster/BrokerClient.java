@@ -88,6 +88,18 @@ public final class BrokerClient implements AutoCloseable {
                 });
     }
 
+    /**
+     * Whether the broker is known not to serve an API. Such a request would make it close the connection. Does not block: the
+     * answer is false until the broker has answered any request.
+     */
+    public boolean lacks(int brokerId, short apiKey) {
+        Peer peer = peers.get(brokerId);
+        Map<Short, Short> versions = peer == null
+                ? null
+                : peer.versions().exceptionally(failure -> null).getNow(null);
+        return versions != null && !versions.containsKey(apiKey);
+    }
+
     /** The broker may have another address or version when it is asked again. */
     private void onFailure(int brokerId, Peer peer, Throwable thrown) {
         Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;

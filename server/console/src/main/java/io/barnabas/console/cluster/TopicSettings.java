@@ -7,11 +7,12 @@ import io.barnabas.server.config.ConfigSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks for the settings of topics, and for those of brokers, which contain their defaults. Thread-safe. */
+/** Asks for the settings of topics and groups, and for those of brokers, which contain their defaults. Thread-safe. */
 public final class TopicSettings {
     private static final int MAX_VERSION = 1;
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
+    private static final byte GROUP = 32;
 
     private final BrokerClient brokers;
     private final int brokerId;
@@ -48,6 +49,11 @@ public final class TopicSettings {
     /** Asks for all settings of a topic. The result is empty if there is no answer. It does not fail. */
     public CompletableFuture<List<Setting>> ask(String topic) {
         return ask(brokerId, TOPIC, topic);
+    }
+
+    /** Asks for all settings of a group. The result is empty if there is no answer. It does not fail. */
+    public CompletableFuture<List<Setting>> askGroup(String id) {
+        return ask(brokerId, GROUP, id);
     }
 
     private CompletableFuture<List<Setting>> ask(int broker, byte type, String name) {

@@ -3,16 +3,24 @@ package io.barnabas.console.groups;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.ConsumerGroupDescribeRequestData;
+import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
 import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
+import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData;
+import io.barnabas.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import io.barnabas.common.message.DescribeShareGroupOffsetsResponseData;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.message.OffsetFetchRequestData;
 import io.barnabas.common.message.OffsetFetchResponseData;
+import io.barnabas.common.message.ShareGroupDescribeRequestData;
+import io.barnabas.common.message.ShareGroupDescribeResponseData;
+import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.BrokerClient;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
@@ -22,15 +30,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
- * Asks the coordinators of the whole cluster for their consumer groups. Groups whose coordinator does not answer are left out.
+ * Asks the coordinators of the whole cluster for their consumer groups and share groups. Groups whose coordinator does not answer are left out.
  * Methods block for some seconds then. Thread-safe.
  */
 public final class ClusterGroups {
@@ -40,14 +51,18 @@ public final class ClusterGroups {
     /** About 20 MB of memory for one call. */
     static final int MAX_OFFSETS = 200_000;
 
-    /** With the states of groups. */
-    private static final int LIST_VERSION = 4;
+    /** With the states and types of groups. */
+    private static final int LIST_VERSION = 5;
     /** With static members. */
     private static final int DESCRIBE_VERSION = 4;
     /** For one group. Apache's brokers before 3.0 do not know the next version, which is for several. */
     private static final int FETCH_VERSION = 7;
 
-    private static final String CONSUMER_PROTOCOL = "consumer";
+    /** Of ConsumerGroupDescribe, ShareGroupDescribe and DescribeShareGroupOffsets. */
+    private static final int KAFKA_4_VERSION = 1;
+
+    /** A group that only has committed offsets has no protocol. Workers of Kafka Connect have another one. */
+    private static final Set<String> PROTOCOLS = Set.of("", "consumer", "share");
 
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
@@ -92,16 +107,11 @@ public final class ClusterGroups {
             }
             if (response != null) {
                 response.groups().stream()
-                        .filter(ClusterGroups::isOfConsumers)
+                        .filter(group -> PROTOCOLS.contains(group.protocolType()))
                         .forEach(group -> groups.put(group.groupId(), group));
             }
         });
         return new Listing(List.copyOf(groups.values()), silent, stoppedBrokers(image));
-    }
-
-    /** A group that only has committed offsets has no protocol. Workers of Kafka Connect have another one. */
-    private static boolean isOfConsumers(ListedGroup group) {
-        return group.protocolType().isEmpty() || group.protocolType().equals(CONSUMER_PROTOCOL);
     }
 
     private static Collection<Integer> stoppedBrokers(MetadataImage image) {
@@ -130,34 +140,82 @@ public final class ClusterGroups {
         return metadata.get().partition(tp.topic(), tp.partition()) != null;
     }
 
-    /** The states and members of groups. A group that does not exist is {@code Dead}. */
-    public Map<String, DescribedGroup> describe(Collection<String> ids) {
-        Map<Integer, List<String>> byCoordinator = new HashMap<>();
-        ids.forEach(id -> byCoordinator
-                .computeIfAbsent(coordinator(id), broker -> new ArrayList<>())
-                .add(id));
-        byCoordinator.remove(NO_BROKER);
-        List<CompletableFuture<DescribeGroupsResponseData>> answers = new ArrayList<>();
-        byCoordinator.forEach((broker, groups) -> answers.add(brokers.send(
-                broker,
-                new DescribeGroupsRequestData().setGroups(groups),
-                DESCRIBE_VERSION,
-                (DescribeGroupsResponseData read) -> read)));
-        Map<String, DescribedGroup> described = new HashMap<>();
-        for (CompletableFuture<DescribeGroupsResponseData> answer : answers) {
-            DescribeGroupsResponseData response = BrokerClient.await(answer);
-            if (response != null) {
-                response.groups().stream()
-                        .filter(group -> group.errorCode() == Errors.NONE.code())
-                        .forEach(group -> described.put(group.groupId(), group));
-            }
-        }
+    /** The states and members of groups of all types. A group that does not exist is {@code Dead}. */
+    public Map<String, GroupDescription> describe(Collection<String> ids) {
+        Map<String, GroupDescription> described = new HashMap<>();
+        List<DescribeGroupsResponseData> classic =
+                ask(ids, groups -> new DescribeGroupsRequestData().setGroups(groups), DESCRIBE_VERSION, described);
+        classic.forEach(response ->
+                response.groups().forEach(group -> note(group.errorCode(), GroupDescription.of(group), described)));
+        // DescribeGroups calls the groups of the other types Dead.
+        List<ConsumerGroupDescribeResponseData> consumer = ask(
+                dead(described),
+                groups -> new ConsumerGroupDescribeRequestData().setGroupIds(groups),
+                KAFKA_4_VERSION,
+                described);
+        consumer.forEach(response ->
+                response.groups().forEach(group -> note(group.errorCode(), GroupDescription.of(group), described)));
+        List<ShareGroupDescribeResponseData> share = ask(
+                dead(described),
+                groups -> new ShareGroupDescribeRequestData().setGroupIds(groups),
+                KAFKA_4_VERSION,
+                described);
+        share.forEach(response ->
+                response.groups().forEach(group -> note(group.errorCode(), GroupDescription.of(group), described)));
         return described;
     }
 
+    private static List<String> dead(Map<String, GroupDescription> described) {
+        return described.values().stream()
+                .filter(group -> !group.exists())
+                .map(GroupDescription::id)
+                .toList();
+    }
+
+    private static void note(short errorCode, GroupDescription group, Map<String, GroupDescription> described) {
+        switch (Errors.forCode(errorCode)) {
+            case NONE -> described.put(group.id(), group);
+            case GROUP_ID_NOT_FOUND, INVALID_GROUP_ID, UNSUPPORTED_VERSION -> {}
+            default -> described.remove(group.id());
+        }
+    }
+
     /**
-     * The offsets that groups have committed, by group, without their lag. The map can be changed. Groups are also left out if the others have too many offsets
-     * already.
+     * Sends one request to each coordinator of the groups that serves the API, and returns the responses.
+     *
+     * @param results loses the groups whose coordinator does not answer
+     */
+    private <T extends ApiMessage> List<T> ask(
+            Collection<String> ids, Function<List<String>, ApiMessage> requests, int version, Map<String, ?> results) {
+        Map<List<String>, CompletableFuture<T>> answers = new HashMap<>();
+        ids.stream().collect(Collectors.groupingBy(this::coordinator)).forEach((broker, groups) -> {
+            ApiMessage request = requests.apply(groups);
+            if (broker == NO_BROKER) {
+                groups.forEach(results::remove);
+            } else if (!brokers.lacks(broker, request.apiKey())) {
+                answers.put(groups, brokers.send(broker, request, version, (T read) -> read));
+            }
+        });
+        List<T> responses = new ArrayList<>();
+        answers.forEach((groups, answer) -> {
+            T response = BrokerClient.await(answer);
+            if (response == null) {
+                groups.forEach(results::remove);
+            } else {
+                responses.add(response);
+            }
+        });
+        return responses;
+    }
+
+    /** All settings of a group of Kafka 4; empty if there is no answer. */
+    List<TopicSettings.Setting> settings(String id) {
+        return new TopicSettings(brokers, coordinator(id)).askGroup(id).join();
+    }
+
+    /**
+     * The offsets that groups have committed, by group, without their lag, and the start offsets of share groups with their lag.
+     * The map can be changed. Groups are also left out if the others have too many offsets already.
      */
     public Map<String, List<GroupOffset>> committed(Collection<String> ids) {
         AtomicInteger left = new AtomicInteger(MAX_OFFSETS);
@@ -181,7 +239,40 @@ public final class ClusterGroups {
                 committed.put(id, offsets);
             }
         });
+        addShareGroups(committed, left);
         return committed;
+    }
+
+    /** A share group has no committed offsets, and other groups have no start offsets. */
+    private void addShareGroups(Map<String, List<GroupOffset>> committed, AtomicInteger left) {
+        List<DescribeShareGroupOffsetsResponseData> responses = ask(
+                committed.keySet().stream()
+                        .filter(id -> committed.get(id).isEmpty())
+                        .toList(),
+                ids -> new DescribeShareGroupOffsetsRequestData()
+                        .setGroups(ids.stream()
+                                .map(id -> new DescribeShareGroupOffsetsRequestGroup()
+                                        .setGroupId(id)
+                                        .setTopics(null))
+                                .toList()),
+                KAFKA_4_VERSION,
+                committed);
+        responses.forEach(response -> response.groups().forEach(group -> {
+            List<GroupOffset> offsets = group.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream()
+                            .filter(each -> each.startOffset() >= 0 || each.errorCode() != Errors.NONE.code())
+                            .map(each -> new GroupOffset(
+                                    new TopicPartition(topic.topicName(), each.partitionIndex()),
+                                    each.startOffset(),
+                                    each.lag(),
+                                    true)))
+                    .toList();
+            if (group.errorCode() == Errors.NONE.code() && left.addAndGet(-offsets.size()) >= 0) {
+                committed.put(group.groupId(), offsets);
+            } else {
+                committed.remove(group.groupId());
+            }
+        }));
     }
 
     /**

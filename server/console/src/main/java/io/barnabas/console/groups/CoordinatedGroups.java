@@ -1,13 +1,14 @@
 package io.barnabas.console.groups;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
+import io.barnabas.server.coordinator.group.ShareProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,20 +32,22 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
     private static final long TIMEOUT_MS = 5_000;
 
     private final GroupCoordinator coordinator;
+    private final ShareProgress shares;
     private boolean exceeded;
 
-    public CoordinatedGroups(GroupCoordinator coordinator) {
+    public CoordinatedGroups(GroupCoordinator coordinator, ShareProgress shares) {
         this.coordinator = coordinator;
+        this.shares = shares;
     }
 
     @Override
     public List<ConsumerGroup> get() {
         long deadlineMs = coordinator.nowMs() + TIMEOUT_MS;
-        List<String> ids = ids();
+        List<ListedGroup> listed = list();
         List<ConsumerGroup> groups = new ArrayList<>();
         int offsets = 0;
-        for (int from = 0; from < ids.size(); from += BATCH) {
-            for (ConsumerGroup group : read(ids.subList(from, Math.min(ids.size(), from + BATCH)), deadlineMs)) {
+        for (int from = 0; from < listed.size(); from += BATCH) {
+            for (ConsumerGroup group : read(listed.subList(from, Math.min(listed.size(), from + BATCH)), deadlineMs)) {
                 offsets += group.offsets().size();
                 if (offsets > MAX_OFFSETS) {
                     warnOnce();
@@ -67,22 +70,21 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
         return new GroupRequest(coordinator.nowMs(), (short) 0, "", "");
     }
 
-    private List<String> ids() {
-        CompletableFuture<List<String>> ids = new CompletableFuture<>();
+    private List<ListedGroup> list() {
+        CompletableFuture<List<ListedGroup>> listed = new CompletableFuture<>();
         coordinator.<List<ListedGroup>>runAll(
                 (shard, reply) -> shard.listGroups(request(), new ListGroupsRequestData(), reply),
-                (error, answers) -> ids.complete(answers.stream()
+                (error, answers) -> listed.complete(answers.stream()
                         .filter(answer -> answer != null)
                         .flatMap(List::stream)
-                        .map(ListedGroup::groupId)
                         .toList()));
-        await(ids, coordinator.nowMs() + TIMEOUT_MS);
-        return ids.getNow(List.of());
+        await(listed, coordinator.nowMs() + TIMEOUT_MS);
+        return listed.getNow(List.of());
     }
 
-    private List<ConsumerGroup> read(List<String> ids, long deadlineMs) {
+    private List<ConsumerGroup> read(List<ListedGroup> listed, long deadlineMs) {
         List<CompletableFuture<ConsumerGroup>> answers =
-                ids.stream().map(this::read).toList();
+                listed.stream().map(this::read).toList();
         await(CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)), deadlineMs);
         return answers.stream()
                 .map(answer -> answer.getNow(null))
@@ -91,12 +93,30 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
     }
 
     /** The result is null if the group is not available. */
-    private CompletableFuture<ConsumerGroup> read(String id) {
-        CompletableFuture<DescribedGroup> description = new CompletableFuture<>();
-        coordinator.read(
-                id,
-                shard -> shard.describeGroup(request(), id, description::complete),
-                error -> description.complete(null));
+    private CompletableFuture<ConsumerGroup> read(ListedGroup group) {
+        String id = group.groupId();
+        CompletableFuture<Integer> members = new CompletableFuture<>();
+        coordinator.read(id, shard -> shard.countMembers(id, members::complete), error -> members.complete(null));
+        return members.thenCombine(
+                group.groupType().equals(GroupDescription.SHARE) ? startOffsets(id) : committed(id),
+                (count, offsets) -> count == null || offsets == null ? null : new ConsumerGroup(id, count, offsets));
+    }
+
+    private CompletableFuture<List<GroupOffset>> startOffsets(String id) {
+        return shares.of(id)
+                .thenApply(positions -> positions.entrySet().stream()
+                        .filter(each -> each.getValue().startOffset() >= 0
+                                || each.getValue().error() != Errors.NONE)
+                        .map(each -> new GroupOffset(
+                                each.getKey(),
+                                each.getValue().startOffset(),
+                                each.getValue().lag(),
+                                true))
+                        .toList())
+                .exceptionally(unavailable -> null);
+    }
+
+    private CompletableFuture<List<GroupOffset>> committed(String id) {
         CompletableFuture<OffsetFetchResponseGroup> offsets = new CompletableFuture<>();
         OffsetFetchRequestGroup all =
                 new OffsetFetchRequestGroup().setGroupId(id).setTopics(null);
@@ -104,11 +124,7 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
                 id,
                 shard -> shard.fetchOffsets(request(), all, false, offsets::complete),
                 error -> offsets.complete(null));
-        return description.thenCombine(
-                offsets,
-                (group, fetched) -> group == null || fetched == null
-                        ? null
-                        : new ConsumerGroup(id, group.members().size(), offsets(fetched)));
+        return offsets.thenApply(fetched -> fetched == null ? null : offsets(fetched));
     }
 
     private void await(CompletableFuture<?> answer, long deadlineMs) {

@@ -3,10 +3,9 @@ package io.barnabas.console.groups;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -24,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One consumer group: its members, and how far it is in each partition. */
+/** One group of any type: its members, and how far it is in each partition. */
 public final class GroupPage implements Page {
     public static final String PATH = "/group";
 
@@ -34,6 +33,12 @@ public final class GroupPage implements Page {
     private static final String SORT = "sort";
     private static final String BY_LAG = "lag";
     private static final int MAX_MEMBERS = 100;
+    private static final List<String> SHARE_SETTINGS = List.of(
+            "errors.deadletterqueue.topic.name",
+            "share.delivery.count.limit",
+            "share.record.lock.duration.ms",
+            "share.auto.offset.reset",
+            "share.isolation.level");
 
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
@@ -60,14 +65,15 @@ public final class GroupPage implements Page {
      * A member of the group.
      *
      * @param id that it keeps after a restart (static membership), otherwise the one from the coordinator
+     * @param target the partitions that it will have after the rebalance
      */
-    public record MemberRow(String clientId, String host, String id, String partitions, String lag) {}
+    public record MemberRow(String clientId, String host, String id, String partitions, String target, String lag) {}
 
     /**
      * How far the group is in a partition. Values that are not known are empty.
      *
      * @param exists whether the topic still has the partition
-     * @param reader the client id of the member that consumes the partition
+     * @param reader the client id of the member that consumes the partition; not shown for a share group
      */
     public record PartitionRow(
             String topic,
@@ -87,6 +93,7 @@ public final class GroupPage implements Page {
      * @param byPartition the address that sorts partitions by name, and {@code byLag} by their lag
      * @param explanation of the state, with advice if nobody reads
      * @param memberCount can be larger than the number of rows
+     * @param settings the most important ones of a share group, if the user may see them
      * @param resetTopics the topics whose offsets can be reset now
      */
     public record Group(
@@ -95,6 +102,7 @@ public final class GroupPage implements Page {
             String byPartition,
             String byLag,
             int coordinator,
+            String type,
             String state,
             String explanation,
             String lag,
@@ -102,6 +110,7 @@ public final class GroupPage implements Page {
             String memberCount,
             List<MemberRow> members,
             Slice<PartitionRow> partitions,
+            List<Setting> settings,
             List<String> resetTopics,
             boolean canBeDeleted) {}
 
@@ -111,7 +120,7 @@ public final class GroupPage implements Page {
         if (!user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, id)) {
             return Response.text(403, user.refusal(AclOperation.DESCRIBE, ResourceType.GROUP, id));
         }
-        DescribedGroup group = groups.describe(List.of(id)).get(id);
+        GroupDescription group = groups.describe(List.of(id)).get(id);
         List<GroupOffset> committed = groups.committed(List.of(id)).get(id);
         if (group == null || committed == null) {
             int coordinator = groups.coordinator(id);
@@ -123,23 +132,45 @@ public final class GroupPage implements Page {
         }
         Map<String, Boolean> topics = new HashMap<>();
         Predicate<TopicPartition> visible = tp -> topics.computeIfAbsent(tp.topic(), user::maySeeTopic);
-        List<Member> members = group.members().stream()
-                .map(member -> new Member(
-                        member,
-                        MemberAssignment.read(member.memberAssignment()).stream()
-                                .filter(visible)
-                                .toList()))
-                .toList();
+        List<Member> members = members(group, visible);
         Map<TopicPartition, Position> positions = positions(
                 members,
                 committed.stream()
                         .filter(offset -> visible.test(offset.partition()))
                         .toList());
         return templates.render(
-                "group", new Frame(id, Section.GROUPS, user, brokerId), content(request, group, members, positions));
+                "group",
+                new Frame(id, Section.GROUPS, user, brokerId),
+                content(request, user, group, members, positions));
     }
 
-    private record Member(DescribedGroupMember data, List<TopicPartition> partitions) {}
+    private static List<Member> members(GroupDescription group, Predicate<TopicPartition> visible) {
+        // As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members.
+        if (!group.type().equals(GroupDescription.CLASSIC)
+                && !group.members().stream()
+                        .flatMap(member ->
+                                Stream.concat(member.partitions().get().stream(), member.target().get().stream()))
+                        .allMatch(visible)) {
+            return List.of();
+        }
+        return group.members().stream()
+                .map(member -> new Member(
+                        member,
+                        member.partitions().get().stream().filter(visible).toList()))
+                .toList();
+    }
+
+    private List<Setting> settings(GroupDescription group, User user) {
+        if (!group.isShareGroup() || !user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP, group.id())) {
+            return List.of();
+        }
+        return groups.settings(group.id()).stream()
+                .filter(setting -> SHARE_SETTINGS.contains(setting.name()))
+                .sorted(Comparator.comparing(setting -> SHARE_SETTINGS.indexOf(setting.name())))
+                .toList();
+    }
+
+    private record Member(GroupDescription.Member data, List<TopicPartition> partitions) {}
 
     /**
      * How far the group is in a partition.
@@ -156,7 +187,8 @@ public final class GroupPage implements Page {
                 return "no answer from the leader";
             } else if (offset.committed() == GroupOffset.UNKNOWN) {
                 return "";
-            } else if (offset.committed() < start) {
+            } else if (offset.committed() < start && !offset.isShared()) {
+                // A share group may have finished messages after its start offset.
                 return Format.count(start - offset.committed(), "message") + " deleted before the group read them";
             }
             return offset.committed() > end ? "the offset is after the end" : "";
@@ -189,8 +221,12 @@ public final class GroupPage implements Page {
     }
 
     private Group content(
-            Request request, DescribedGroup group, List<Member> members, Map<TopicPartition, Position> positions) {
-        String id = group.groupId();
+            Request request,
+            User user,
+            GroupDescription group,
+            List<Member> members,
+            Map<TopicPartition, Position> positions) {
+        String id = group.id();
         String sort = request.parameter(SORT);
         String from = request.parameter(Slice.FROM);
         Comparator<Position> order = sort.equals(BY_LAG)
@@ -207,19 +243,23 @@ public final class GroupPage implements Page {
                 address(id),
                 Address.of(PATH, NAME, id, SORT, BY_LAG),
                 groups.coordinator(id),
-                group.groupState(),
-                explanation(group.groupState()),
+                group.type(),
+                group.state(),
+                members.size() < group.members().size()
+                        ? "The members are hidden, because they read a topic that you may not describe."
+                        : explanation(group.state()),
                 Lag.of(counted),
                 Lag.time(counted, lagsMs),
-                Format.count(members.size()),
+                Format.count(group.members().size()),
                 members.stream()
                         .limit(MAX_MEMBERS)
                         .map(member -> row(member, positions))
                         .toList(),
                 Slice.of(sorted, from, index -> Address.of(PATH, NAME, id, SORT, sort, Slice.FROM, index))
                         .map(position -> row(position, lagsMs)),
-                actions && members.isEmpty() ? topics(positions) : List.of(),
-                actions && group.groupState().equals("Empty"));
+                settings(group, user),
+                actions && group.members().isEmpty() && !group.isShareGroup() ? topics(positions) : List.of(),
+                actions && group.state().equals("Empty"));
     }
 
     private static String explanation(String state) {
@@ -229,6 +269,10 @@ public final class GroupPage implements Page {
                 "Consumers have joined or left, and the group waits for the others to join again. If this takes long, a"
                         + " consumer does not call poll() often enough.";
             case "CompletingRebalance" -> "The consumers wait for their partitions.";
+            case "Assigning" -> "Members or topics have changed, and the coordinator computes new targets.";
+            case "Reconciling" ->
+                "Some members do not have their target yet. The others continue to read. If this takes long, a consumer"
+                        + " does not call poll() often enough, or a static member is away.";
             case "Dead" -> "There is no such group. It has neither consumers nor offsets.";
             default -> "";
         };
@@ -244,18 +288,20 @@ public final class GroupPage implements Page {
 
     private static List<GroupOffset> counted(Stream<Position> positions) {
         return positions
-                .filter(position -> position.exists() && position.offset().committed() != GroupOffset.UNKNOWN)
+                .filter(position -> position.exists()
+                        && (position.offset().isShared() || position.offset().committed() != GroupOffset.UNKNOWN))
                 .map(Position::offset)
                 .toList();
     }
 
     private static MemberRow row(Member member, Map<TopicPartition, Position> positions) {
-        DescribedGroupMember data = member.data();
+        GroupDescription.Member data = member.data();
         return new MemberRow(
                 data.clientId(),
-                data.clientHost().startsWith("/") ? data.clientHost().substring(1) : data.clientHost(),
-                data.groupInstanceId() == null ? data.memberId() : data.groupInstanceId(),
+                data.host().startsWith("/") ? data.host().substring(1) : data.host(),
+                data.id(),
                 MemberAssignment.describe(member.partitions()),
+                MemberAssignment.describe(data.target().get()),
                 Lag.of(counted(member.partitions().stream().map(positions::get))));
     }
 

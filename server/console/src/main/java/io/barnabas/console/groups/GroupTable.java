@@ -3,7 +3,6 @@ package io.barnabas.console.groups;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
-import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionOffsets;
@@ -27,7 +26,8 @@ public final class GroupTable {
     private final PartitionOffsets offsets;
 
     /** A group. Members and lags are empty if they are unknown, or the user may not see them. */
-    public record Row(String id, String address, String state, String members, String lag, String timeLag) {}
+    public record Row(
+            String id, String address, String type, String state, String members, String lag, String timeLag) {}
 
     /**
      * The groups that read a topic.
@@ -44,7 +44,7 @@ public final class GroupTable {
 
     /** One row for each group, with its lag in the topics that the user may describe. */
     List<Row> rows(List<ListedGroup> listed, User user) {
-        Map<String, DescribedGroup> described = groups.describe(ids(visible(listed, user)));
+        Map<String, GroupDescription> described = groups.describe(ids(visible(listed, user)));
         return rows(listed, described, committed(described.keySet(), user::maySeeTopic));
     }
 
@@ -53,7 +53,7 @@ public final class GroupTable {
         ClusterGroups.Listing listing = groups.list();
         List<ListedGroup> visible = visible(listing.groups(), user);
         List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_ASKED));
-        Map<String, DescribedGroup> described = groups.describe(ids(asked));
+        Map<String, GroupDescription> described = groups.describe(ids(asked));
         Map<String, List<GroupOffset>> committed = committed(described.keySet(), topic::equals);
         List<ListedGroup> readers = asked.stream()
                 .filter(group -> committed.containsKey(group.groupId()))
@@ -78,9 +78,9 @@ public final class GroupTable {
         return listed.stream().map(ListedGroup::groupId).toList();
     }
 
-    private static boolean consumes(DescribedGroup group, String topic) {
+    private static boolean consumes(GroupDescription group, String topic) {
         return group.members().stream()
-                .flatMap(member -> MemberAssignment.read(member.memberAssignment()).stream())
+                .flatMap(member -> member.partitions().get().stream())
                 .anyMatch(tp -> tp.topic().equals(topic));
     }
 
@@ -102,17 +102,23 @@ public final class GroupTable {
     }
 
     private List<Row> rows(
-            List<ListedGroup> listed, Map<String, DescribedGroup> described, Map<String, List<GroupOffset>> committed) {
+            List<ListedGroup> listed,
+            Map<String, GroupDescription> described,
+            Map<String, List<GroupOffset>> committed) {
         Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(committed.values());
         List<Row> rows = new ArrayList<>();
         for (ListedGroup group : listed) {
-            DescribedGroup now = described.get(group.groupId());
+            GroupDescription now = described.get(group.groupId());
             List<GroupOffset> read = committed.get(group.groupId());
             rows.add(new Row(
                     group.groupId(),
                     GroupPage.address(group.groupId()),
-                    now == null ? group.groupState() : now.groupState(),
-                    now == null ? "" : Format.count(now.members().size()),
+                    // Older brokers have only one type, and do not name it.
+                    group.groupType().isEmpty() ? GroupDescription.CLASSIC : group.groupType(),
+                    now == null || !now.exists() ? group.groupState() : now.state(),
+                    now == null || !now.exists()
+                            ? ""
+                            : Format.count(now.members().size()),
                     read == null ? "" : Lag.of(read),
                     read == null ? "" : Lag.time(read, lagsMs)));
         }

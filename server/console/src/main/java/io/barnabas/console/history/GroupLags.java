@@ -43,11 +43,11 @@ final class GroupLags {
         committed.apply(now).forEach((id, offsets) -> {
             List<GroupOffset> known = offsets.stream()
                     .filter(offset -> ends.applyAsLong(offset.partition()) >= 0)
+                    .map(offset -> offset.withEnd(ends.applyAsLong(offset.partition())))
+                    .filter(offset -> offset.lag() != GroupOffset.UNKNOWN)
                     .toList();
             if (!known.isEmpty()) {
-                lags.put(id, (double) known.stream()
-                        .mapToLong(offset -> Math.max(0, ends.applyAsLong(offset.partition()) - offset.committed()))
-                        .sum());
+                lags.put(id, (double) known.stream().mapToLong(GroupOffset::lag).sum());
             }
         });
         return new HashMap<>(lags);

@@ -33,7 +33,7 @@ public final class ClusterPages implements AutoCloseable {
         ReplicaSizes sizes = new ReplicaSizes(brokers, broker.broker().metadataCache()::image);
         TopicSettings settings = new TopicSettings(brokers, broker.brokerId());
         this.pages = Map.of(
-                Section.OVERVIEW.path(), new OverviewPage(broker, brokers, disks, settings, history, templates),
+                Section.OVERVIEW.path(), new OverviewPage(broker, brokers, disks, settings, groups, history, templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
                 Section.BROKERS.path(), new BrokersPage(broker, brokers, disks, sizes, templates));
         this.sampler = new Sampler(broker, brokers, offsets, groups, history);

@@ -6,6 +6,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds consumer groups that fall behind more and more. */
 final class GroupProblems {
@@ -17,8 +18,11 @@ final class GroupProblems {
 
     private GroupProblems() {}
 
-    /** @param lags of the groups that the user may see, one value per minute */
-    static List<Problem> find(Graph lags, Commands commands) {
+    /**
+     * @param lags of the groups that the user may see, one value per minute
+     * @param isShareGroup is asked only for groups with a problem
+     */
+    static List<Problem> find(Graph lags, Predicate<String> isShareGroup, Commands commands) {
         List<Problem> problems = new ArrayList<>();
         List<Graph.Point> points = lags.points();
         int first = points.size() - 1 - MINUTES;
@@ -26,16 +30,21 @@ final class GroupProblems {
             float latest = points.get(points.size() - 1).values()[group];
             if (latest >= SMALL_LAG && grows(points.subList(first, points.size()), group)) {
                 String name = lags.names().get(group);
+                boolean share = isShareGroup.test(name);
                 problems.add(new Problem(
                         false,
-                        "Consumer group " + name + " falls behind",
+                        (share ? "Share" : "Consumer") + " group " + name + " falls behind",
                         "It has " + Format.count((long) latest) + " messages to read, "
                                 + Format.count(
                                         (long) (latest - points.get(first).values()[group])) + " more than "
                                 + MINUTES
                                 + " minutes ago. Its consumers have stopped, or they are too slow. If they run, start more"
-                                + " of them, up to the number of partitions. This command shows them:",
-                        commands.of("kafka-consumer-groups", "--describe --group " + Commands.quoted(name))));
+                                + (share
+                                        ? " of them."
+                                        : " of them, up to the number of partitions. This command shows them:"),
+                        share
+                                ? ""
+                                : commands.of("kafka-consumer-groups", "--describe --group " + Commands.quoted(name))));
             }
         }
         return problems;

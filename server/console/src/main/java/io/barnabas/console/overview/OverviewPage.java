@@ -9,6 +9,8 @@ import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupDescription;
 import io.barnabas.console.history.Graph;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.Measure;
@@ -36,6 +38,7 @@ public final class OverviewPage implements Page {
     private final LeaderlessProblems leaderless;
     private final Disks disks;
     private final TopicSettings settings;
+    private final ClusterGroups groups;
     private final History history;
     private final Templates templates;
 
@@ -54,12 +57,14 @@ public final class OverviewPage implements Page {
             BrokerClient brokers,
             Disks disks,
             TopicSettings settings,
+            ClusterGroups groups,
             History history,
             Templates templates) {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
         this.disks = disks;
         this.settings = settings;
+        this.groups = groups;
         this.history = history;
         this.templates = templates;
     }
@@ -137,6 +142,7 @@ public final class OverviewPage implements Page {
                         Measure.GROUP_LAG,
                         2 * GroupProblems.MINUTES,
                         group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group)),
+                group -> groups.describe(List.of(group)).values().stream().anyMatch(GroupDescription::isShareGroup),
                 commands));
         problems.sort(Comparator.comparing(Problem::isSevere).reversed());
         return problems;

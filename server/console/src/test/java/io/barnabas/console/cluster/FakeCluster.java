@@ -61,6 +61,8 @@ import java.util.function.IntFunction;
  */
 public final class FakeCluster implements IntFunction<BrokerLink> {
     private static final long EARLIEST = -2;
+    private static final Set<ApiKeys> KAFKA_4 =
+            Set.of(ApiKeys.CONSUMER_GROUP_DESCRIBE, ApiKeys.SHARE_GROUP_DESCRIBE, ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS);
 
     public final ManualTime time = new ManualTime();
     public final MetadataCache metadata = new MetadataCache();
@@ -71,6 +73,8 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
     public final Set<Integer> silent = new HashSet<>();
     /** The first offset and the end of partitions. */
     public final Map<TopicPartition, long[]> logs = new HashMap<>();
+    /** Whether the brokers announce the APIs of Kafka 4's groups. The test must then {@link #answer} them. */
+    public boolean hasKafka4Groups;
 
     private final List<UpdateMetadataBroker> live;
     private final Map<String, Group> byId = new TreeMap<>();
@@ -188,7 +192,10 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
             return answers.get(request.getClass()).apply(request);
         } else if (request instanceof ApiVersionsRequestData) {
             return new ApiVersionsResponseData()
-                    .setApiKeys(ApiKeys.zkBrokerApis().stream()
+                    .setApiKeys(Arrays.stream(ApiKeys.values())
+                            .filter(api -> KAFKA_4.contains(api)
+                                    ? hasKafka4Groups
+                                    : ApiKeys.zkBrokerApis().contains(api))
                             .map(api -> new ApiVersionsResponseData.ApiVersion()
                                     .setApiKey(api.id)
                                     .setMaxVersion(api.latestVersion()))

@@ -128,7 +128,7 @@ class GroupPagesTest {
     void shouldShowOnlyTheStateOfHiddenGroups() {
         denied.add("DESCRIBE GROUP billing");
         String page = Html.visible(groups.show(Html.request("search", "billing"), user));
-        assertTrue(page.endsWith("State billing Stable"), page);
+        assertTrue(page.endsWith("State Type billing Stable classic"), page);
         assertEquals(403, group.show(Html.request("name", "billing"), user).status());
     }
 

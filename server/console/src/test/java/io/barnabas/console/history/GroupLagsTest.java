@@ -38,4 +38,10 @@ class GroupLagsTest {
         committed.clear();
         assertEquals(Map.of(), lags.update(GroupLagsTest::end));
     }
+
+    @Test
+    void shouldNotCountWhatAShareGroupHasFinished() {
+        committed.put("billing", List.of(new GroupOffset(new TopicPartition("orders", 0), 10, 3, true)));
+        assertEquals(Map.of("billing", 3.0), lags.update(GroupLagsTest::end));
+    }
 }

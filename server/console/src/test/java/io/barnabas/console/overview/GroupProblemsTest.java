@@ -13,12 +13,15 @@ import org.junit.jupiter.api.Test;
 class GroupProblemsTest {
     private static final Commands SECURED = new Commands("host:9092", true);
 
-    private static List<Problem> find(float... lags) {
+    private boolean isShareGroup;
+
+    private List<Problem> find(float... lags) {
         List<Graph.Point> points = new ArrayList<>();
         for (float lag : lags) {
             points.add(new Graph.Point(points.size(), new float[] {lag}));
         }
-        return GroupProblems.find(new Graph(Measure.GROUP_LAG, List.of("my group"), points), SECURED);
+        return GroupProblems.find(
+                new Graph(Measure.GROUP_LAG, List.of("my group"), points), group -> isShareGroup, SECURED);
     }
 
     @Test
@@ -38,5 +41,13 @@ class GroupProblemsTest {
         assertEquals(List.of(), find(1_000, 2_000, 3_000, 2_900, 4_000, 5_000), "it reads again");
         assertEquals(List.of(), find(1_000, 2_000, Float.NaN, 3_000, 4_000, 5_000), "unknown");
         assertEquals(List.of(), find());
+    }
+
+    @Test
+    void shouldNotOfferTheToolOfConsumerGroupsForAShareGroup() {
+        isShareGroup = true;
+        Problem problem = find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0);
+        assertEquals("Share group my group falls behind", problem.title());
+        assertEquals("", problem.command());
     }
 }

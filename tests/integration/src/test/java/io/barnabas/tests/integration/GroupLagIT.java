@@ -3,6 +3,12 @@ package io.barnabas.tests.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
+import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import io.barnabas.common.message.AlterShareGroupOffsetsResponseData;
+import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
+import io.barnabas.common.message.ConsumerGroupHeartbeatResponseData;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the lag of a group that our broker coordinates. The group reads partitions on our broker and on Apache's. */
+/** Tests the lag of groups that our broker coordinates, in the metrics and in the console. */
 class GroupLagIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int RECORDS = 10;
@@ -84,6 +90,78 @@ class GroupLagIT {
             String apache = page("/settings?broker=2");
             assertTrue(apache.contains(" broker.id 2 the file of this broker "), apache);
         }
+    }
+
+    @Test
+    void shouldShowTheGroupsOfKafka4() throws Exception {
+        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
+                BrokerCluster cluster = logs.of(new BrokerCluster(
+                        work,
+                        zooKeeper,
+                        1,
+                        "min.insync.replicas=1",
+                        "offsets.topic.replication.factor=1",
+                        "share.coordinator.state.topic.num.partitions=1",
+                        "barnabas.http.listener=127.0.0.1:" + httpPort))) {
+            // Given
+            cluster.start(Product.BARNABAS);
+            try (ClusterAdmin admin = new ClusterAdmin(cluster);
+                    WireClient client = new WireClient(cluster.broker(1).port(), "till")) {
+                admin.awaitBrokers(1);
+                admin.create("__consumer_offsets", List.of(List.of(1)));
+                admin.create("orders", List.of(List.of(1), List.of(1)));
+                produce(cluster.bootstrap());
+
+                // When
+                ClusterAdmin.get(admin.admin()
+                        .alterConsumerGroupOffsets(
+                                "billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(RECORDS - 3)))
+                        .all());
+                joinAndSetStartOffset(client);
+            }
+
+            // Then
+            Await.until("the lag is known", LIMIT, () -> lags().size() == 2, cluster::state);
+            assertEquals(
+                    List.of(
+                            "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 3",
+                            "kafka_consumergroup_lag{consumergroup=\"workers\",topic=\"orders\",partition=\"0\"} 4"),
+                    lags());
+            assertShows("/metrics", "kafka_consumergroup_members{consumergroup=\"billing\"} 1 ");
+            assertShows("/topic?name=orders", " billing 3 3 days 1 Stable consumer workers 4 3 days 0 Empty share ");
+            assertShows("/group?name=billing", " till 3 orders 0-1 orders 0-1 ");
+            assertShows("/group?name=workers", " errors.deadletterqueue.topic.name none ");
+        }
+    }
+
+    /** A member joins the consumer group "billing", and the share group "workers" starts 4 records before the end. */
+    private static void joinAndSetStartOffset(WireClient client) {
+        var start = new AlterShareGroupOffsetsRequestData().setGroupId("workers");
+        start.topics()
+                .add(new AlterShareGroupOffsetsRequestTopic()
+                        .setTopicName("orders")
+                        .setPartitions(
+                                List.of(new AlterShareGroupOffsetsRequestPartition().setStartOffset(RECORDS - 4))));
+        Await.until(
+                "the start offset is set",
+                LIMIT,
+                () -> client.ask(start, 0, new AlterShareGroupOffsetsResponseData()).responses().stream()
+                        .anyMatch(topic -> topic.partitions().get(0).errorCode() == 0));
+        var join = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("billing")
+                .setMemberId("m")
+                .setRebalanceTimeoutMs(60_000)
+                .setSubscribedTopicNames(List.of("orders"))
+                .setTopicPartitions(List.of());
+        Await.until("the member has its partitions", LIMIT, () -> {
+            var assignment = client.ask(join, 1, new ConsumerGroupHeartbeatResponseData())
+                    .assignment();
+            return assignment != null && !assignment.topicPartitions().isEmpty();
+        });
+    }
+
+    private void assertShows(String path, String text) {
+        Await.until(path + " shows " + text, LIMIT, () -> page(path).contains(text));
     }
 
     private static void produce(String bootstrap) {
