@@ -148,7 +148,7 @@ groups:
           description: >-
             The consumers are slower than the producers, or they have stopped. To see them:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
-            (for a share group, use the console)
+            (for a share group, use kafka-share-groups.sh)
 
       - alert: KafkaConsumersMissing
         expr: >-
@@ -161,7 +161,7 @@ groups:
           description: >-
             Start the consumers. To delete a group that nobody needs:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group {{ $labels.consumergroup }}
-            (for a share group, use the console)
+            (for a share group, use kafka-share-groups.sh)
 
       - alert: KafkaDeadLettersNotWritten
         expr: kafka_server_sharepartitionmetrics_archivingmessagecount > 0

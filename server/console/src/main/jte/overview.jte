@@ -28,9 +28,7 @@
         <article class="${problem.isSevere() ? "problem bad" : "problem"}">
           <h3>${problem.title()}</h3>
           <p>${problem.explanation()}</p>
-          @if(!problem.command().isEmpty())
-            <pre><code>${problem.command()}</code></pre>
-          @endif
+          <pre><code>${problem.command()}</code></pre>
         </article>
       @endfor
     @endif

@@ -109,7 +109,8 @@ final class OffsetReset implements Action {
             throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
         }
         if (described.isShareGroup()) {
-            throw new ActionException("The console cannot reset the offsets of a share group.");
+            throw new ActionException(
+                    "The console cannot reset the offsets of a share group. Use kafka-share-groups.sh.");
         }
         if (!described.members().isEmpty()) {
             throw new ActionException("The group has "

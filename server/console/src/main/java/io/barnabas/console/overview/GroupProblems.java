@@ -39,12 +39,11 @@ final class GroupProblems {
                                         (long) (latest - points.get(first).values()[group])) + " more than "
                                 + MINUTES
                                 + " minutes ago. Its consumers have stopped, or they are too slow. If they run, start more"
-                                + (share
-                                        ? " of them."
-                                        : " of them, up to the number of partitions. This command shows them:"),
-                        share
-                                ? ""
-                                : commands.of("kafka-consumer-groups", "--describe --group " + Commands.quoted(name))));
+                                + (share ? " of them." : " of them, up to the number of partitions.")
+                                + " This command shows them:",
+                        commands.of(
+                                share ? "kafka-share-groups" : "kafka-consumer-groups",
+                                "--describe " + (share ? "--members " : "") + "--group " + Commands.quoted(name))));
             }
         }
         return problems;

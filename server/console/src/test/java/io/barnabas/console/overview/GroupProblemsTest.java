@@ -1,6 +1,7 @@
 package io.barnabas.console.overview;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.history.Graph;
 import io.barnabas.console.history.Measure;
@@ -44,10 +45,10 @@ class GroupProblemsTest {
     }
 
     @Test
-    void shouldNotOfferTheToolOfConsumerGroupsForAShareGroup() {
+    void shouldOfferTheToolOfShareGroupsForAShareGroup() {
         isShareGroup = true;
         Problem problem = find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0);
         assertEquals("Share group my group falls behind", problem.title());
-        assertEquals("", problem.command());
+        assertTrue(problem.command().contains("kafka-share-groups.sh "), problem.command());
     }
 }
