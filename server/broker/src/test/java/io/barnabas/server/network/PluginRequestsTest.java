@@ -148,6 +148,8 @@ class PluginRequestsTest {
             // When
             other.send(TestClient.produce(3, 10));
             receive(other, 3);
+            // The observer is called after the response is sent, so another connection could overtake it.
+            observed.take();
             time.pass(1_500, TimeUnit.MILLISECONDS);
             answer.complete(true);
 
@@ -155,7 +157,6 @@ class PluginRequestsTest {
             receive(slow, 1);
             receive(slow, 2);
             assertEquals(List.of(3, 1, 2), executed);
-            observed.take();
             ObservedRequest first = observed.take();
             assertEquals("com.example.Slow", first.plugin());
             assertEquals(1_500, TimeUnit.NANOSECONDS.toMillis(first.pluginNs()));
