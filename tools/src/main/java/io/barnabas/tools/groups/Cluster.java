@@ -90,17 +90,20 @@ final class Cluster {
 
     /** Brokers describe a share group as a dead consumer group. Those without share groups refuse the second request. */
     void throwIfShareGroup(ConsumerGroupDescription group) {
-        String id = group.groupId();
-        if (group.state() == ConsumerGroupState.DEAD
-                && admin.describeShareGroups(List.of(id))
-                        .get(id)
-                        .handle((found, failure) -> failure == null)
-                        .join()) {
-            throw GroupCommandException.ofCall(
-                    Errors.GROUP_ID_NOT_FOUND.exception("Group " + id + " is not a consumer group."),
-                    DESCRIBE_CALL,
-                    "'" + id + "' is a share group: see kafka-share-groups.sh.");
+        if (group.state() == ConsumerGroupState.DEAD) {
+            throwIfShareGroup(List.of(group.groupId()));
         }
+    }
+
+    void throwIfShareGroup(Collection<String> groups) {
+        admin.describeShareGroups(groups).forEach((id, asked) -> {
+            if (asked.handle((found, failure) -> failure == null).join()) {
+                throw GroupCommandException.ofCall(
+                        Errors.GROUP_ID_NOT_FOUND.exception("Group " + id + " is not a consumer group."),
+                        DESCRIBE_CALL,
+                        "'" + id + "' is a share group: see kafka-share-groups.sh.");
+            }
+        });
     }
 
     /** The offset of each partition; -1 where there is none for the time asked. */

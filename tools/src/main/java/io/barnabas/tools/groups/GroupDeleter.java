@@ -35,6 +35,8 @@ final class GroupDeleter {
 
     /** Deletes groups; returns why some were not, by their names. */
     Map<String, Throwable> delete(Collection<String> groups) throws InterruptedException {
+        // DeleteGroups deletes groups of any type.
+        cluster.throwIfShareGroup(groups);
         Map<String, Throwable> failed = new HashMap<>();
         Set<String> deleted = new HashSet<>();
         for (Map.Entry<String, CompletableFuture<Void>> each :

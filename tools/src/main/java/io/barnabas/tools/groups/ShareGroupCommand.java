@@ -1,5 +1,7 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.clients.admin.ConsumerGroupState;
+import java.util.Optional;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.GroupType;
@@ -90,7 +92,11 @@ public final class ShareGroupCommand extends GroupTool {
     }
 
     private void reset(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {
-        shares.find(group, Errors.GROUP_ID_NOT_FOUND).ifPresent(ShareGroupCommand::requireEmpty);
+        Optional<ConsumerGroupDescription> found = shares.find(group, Errors.GROUP_ID_NOT_FOUND);
+        found.ifPresent(ShareGroupCommand::requireEmpty);
+        if (found.isEmpty()) {
+            checkNewGroup(cluster, group);
+        }
         ResetPlanner.CurrentOffsets current = id -> {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             shares.offsets(id)
@@ -100,6 +106,11 @@ public final class ShareGroupCommand extends GroupTool {
         };
         Map<TopicPartition, Long> plan =
                 new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint).plan(group);
+        if (options.target.toCurrent) {
+            // The planner takes the end of the log for these, which would skip the backlog of a group that starts earlier.
+            Map<TopicPartition, OffsetAndMetadata> known = current.of(group);
+            plan.keySet().removeIf(partition -> known.get(partition) == null);
+        }
         if (options.target.execute && !plan.isEmpty()) {
             for (CompletableFuture<Void> stored :
                     cluster.admin().alterShareGroupOffsets(group, plan).values()) {
@@ -108,6 +119,18 @@ public final class ShareGroupCommand extends GroupTool {
         }
         Map<String, Map<TopicPartition, Long>> plans = Map.of(group, plan);
         out.println(options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans));
+    }
+
+    /** A group of another type is reported like an unknown one, and a dry run must refuse it too. */
+    private void checkNewGroup(Cluster cluster, String group) throws InterruptedException {
+        var other = ShareGroups.get(cluster.askDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
+        if (other.state() != ConsumerGroupState.DEAD) {
+            throw GroupCommandException.ofCall(
+                    Errors.GROUP_ID_NOT_FOUND.exception("Group " + group + " is not a share group."),
+                    ALTER_CALL,
+                    "'" + group + "' is a consumer group: see kafka-consumer-groups.sh.");
+        }
+        err.println("WARN: There is no share group '" + group + "'. Storing offsets for it creates it.");
     }
 
     private void deleteOffsets(Admin admin, ShareGroups shares, String group) throws InterruptedException {
@@ -186,6 +209,7 @@ public final class ShareGroupCommand extends GroupTool {
         cluster.commit(toGroup, plan);
         out.println(GroupTables.ofPlans(Map.of(toGroup, plan)));
         out.flush();
+        hint("compare the topics with those that the group reads: brokers leave out topics that you may not describe.");
         if (!unknown.isEmpty()) {
             err.println("WARN: Share group '" + group + "' has no start offset for " + unknown
                     + ", so none was committed there.");

@@ -189,9 +189,21 @@ class Kafka4GroupToolsIT {
                 GROUP           TOPIC           PARTITION  NEW-OFFSET
                 workers         orders          0          0
                 workers         orders          1          0
+                $ share-groups --reset-offsets --group workers --topic orders --to-current --dry-run
+
+                GROUP           TOPIC           PARTITION  NEW-OFFSET
+                workers         orders          1          2
+                $ share-groups --reset-offsets --group old --topic orders --to-earliest --dry-run
+
+                Error: Executing share group command failed due to NOT_FOUND Group old is not a share group.
+                $ consumer-groups --delete --group workers
+
+                Error: Executing consumer group command failed due to NOT_FOUND Group workers is not a consumer group.
                 $ share-groups --export-offsets --group workers --to-group readers
                 exit 1: Consumer group 'readers' is not empty.
                 """);
+        RunningProcess typo = run("share-groups --reset-offsets --group wrokers --topic orders --to-latest --dry-run");
+        assertTrue(typo.said("There is no share group 'wrokers'"), typo::transcript);
         RunningProcess export = run("share-groups --export-offsets --group workers --to-group heirs");
         assertTrue(export.said("has no start offset for [orders-0]"), export::transcript);
         check(
