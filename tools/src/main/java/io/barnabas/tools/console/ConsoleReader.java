@@ -58,6 +58,7 @@ abstract class ConsoleReader extends Tool {
 
     private int messages;
     private boolean reported;
+    private boolean outputFailed;
 
     /** @param records where records go, as bytes */
     ConsoleReader(String logger, OutputStream records, PrintStream out, PrintStream err) {
@@ -128,7 +129,7 @@ abstract class ConsoleReader extends Tool {
     /** Returns the exit code. */
     final int consume(Task task, Map<String, String> settings, MessageFormatter formatter) {
         try {
-            if (task.topic() != null && task.topic().isEmpty()) {
+            if (task.topic() != null && task.topic().isBlank()) {
                 throw ToolException.illegal("Topic collection to subscribe to cannot contain null or empty topic");
             }
             connect(settings);
@@ -147,6 +148,7 @@ abstract class ConsoleReader extends Tool {
             }
             return process(task, formatter);
         } catch (IOException e) {
+            outputFailed = true;
             err.println("Unable to write to standard out, closing consumer.");
             return SUCCESS;
         } catch (RuntimeException e) {
@@ -199,7 +201,7 @@ abstract class ConsoleReader extends Tool {
     final boolean flush() {
         try {
             records.flush();
-            return true;
+            return !outputFailed;
         } catch (IOException e) {
             // The reader of standard output has closed it. Standard error may still be read.
             return false;

@@ -1,5 +1,6 @@
 package io.barnabas.tools.console;
 
+import io.barnabas.clients.consumer.ConsumerConfig;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.AcknowledgeType;
@@ -64,10 +65,10 @@ public final class ConsoleShareConsumer extends ConsoleReader {
     @Override
     public Integer call() throws IOException {
         Map<String, String> settings = options.consumerSettings(err);
-        startAdvice = "a new share group starts at the end of the topic. To read older records, choose a group that is"
-                + " still unused, and first run: kafka-configs.sh --bootstrap-server "
-                + settings.get(ClientConfigs.BOOTSTRAP_SERVERS)
-                + " --group NAME --alter --add-config share.auto.offset.reset=earliest";
+        startAdvice = "a new share group starts at the end of the topic. To read older records, stop its members and run:"
+                + " kafka-share-groups.sh --bootstrap-server " + settings.get(ClientConfigs.BOOTSTRAP_SERVERS)
+                + " --reset-offsets --group " + settings.get(ConsumerConfig.GROUP_ID) + " --topic " + options.topic
+                + " --to-earliest --execute";
         if (options.fromBeginning) {
             throw new UsageException("A share consumer cannot choose where it starts.", startAdvice);
         }
@@ -103,7 +104,8 @@ public final class ConsoleShareConsumer extends ConsoleReader {
             boolean shorten = advice != null && wait.compareTo(EXPLAIN_AFTER) > 0;
             ConsumerRecords<byte[], byte[]> records = consumer.poll(shorten ? EXPLAIN_AFTER : wait, wanted);
             if (advice != null && records.isEmpty()) {
-                hint("no record has come yet; " + advice);
+                hint("no record has come yet. If the group has a lag, other members hold its records, also killed ones"
+                        + " until their session ends. Otherwise: " + advice);
             }
             return records;
         } catch (AcknowledgementFailedException e) {
@@ -132,6 +134,9 @@ public final class ConsoleShareConsumer extends ConsoleReader {
     void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown) {
         if (flush()) {
             acknowledgeBuffered();
+        } else {
+            unconfirmed = true;
+            err.println("Could not write to standard output. The records are released, and each has used up a delivery.");
         }
         try {
             consumer.close();
