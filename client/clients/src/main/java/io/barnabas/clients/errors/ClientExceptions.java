@@ -36,7 +36,7 @@ public final class ClientExceptions {
                         + " (group.max.size of the broker).");
             case INCONSISTENT_GROUP_PROTOCOL ->
                 error.exception(error.message() + " Compare partition.assignment.strategy of the members of group "
-                        + groupId + ".");
+                        + groupId + ". If it is a share group, choose another group id.");
             case INVALID_SESSION_TIMEOUT ->
                 error.exception(error.message() + " Change session.timeout.ms of this consumer.");
             default -> error.exception();
