@@ -1,10 +1,10 @@
 package io.barnabas.tools.console;
 
-import io.barnabas.clients.consumer.ConsumerConfig;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.AcknowledgeType;
 import io.barnabas.clients.consumer.AcknowledgementFailedException;
+import io.barnabas.clients.consumer.ConsumerConfig;
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.consumer.ShareConsumer;
@@ -65,10 +65,12 @@ public final class ConsoleShareConsumer extends ConsoleReader {
     @Override
     public Integer call() throws IOException {
         Map<String, String> settings = options.consumerSettings(err);
-        startAdvice = "a new share group starts at the end of the topic. To read older records, stop its members and run:"
-                + " kafka-share-groups.sh --bootstrap-server " + settings.get(ClientConfigs.BOOTSTRAP_SERVERS)
-                + " --reset-offsets --group " + settings.get(ConsumerConfig.GROUP_ID) + " --topic " + options.topic
-                + " --to-earliest --execute";
+        startAdvice =
+                "a new share group starts at the end of the topic. To read older records, stop its members and run:"
+                        + " kafka-share-groups.sh --bootstrap-server " + settings.get(ClientConfigs.BOOTSTRAP_SERVERS)
+                        + " --reset-offsets --group " + settings.get(ConsumerConfig.GROUP_ID) + " --topic "
+                        + options.topic
+                        + " --to-earliest --execute";
         if (options.fromBeginning) {
             throw new UsageException("A share consumer cannot choose where it starts.", startAdvice);
         }
@@ -136,7 +138,8 @@ public final class ConsoleShareConsumer extends ConsoleReader {
             acknowledgeBuffered();
         } else {
             unconfirmed = true;
-            err.println("Could not write to standard output. The records are released, and each has used up a delivery.");
+            err.println(
+                    "Could not write to standard output. The records are released, and each has used up a delivery.");
         }
         try {
             consumer.close();

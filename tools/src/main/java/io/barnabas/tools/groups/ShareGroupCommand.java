@@ -1,9 +1,8 @@
 package io.barnabas.tools.groups;
 
-import io.barnabas.clients.admin.ConsumerGroupState;
-import java.util.Optional;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
+import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -107,7 +107,8 @@ public final class ShareGroupCommand extends GroupTool {
         Map<TopicPartition, Long> plan =
                 new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint).plan(group);
         if (options.target.toCurrent) {
-            // The planner takes the end of the log for these, which would skip the backlog of a group that starts earlier.
+            // The planner takes the end of the log for these, which would skip the backlog of a group that starts
+            // earlier.
             Map<TopicPartition, OffsetAndMetadata> known = current.of(group);
             plan.keySet().removeIf(partition -> known.get(partition) == null);
         }

@@ -135,7 +135,8 @@ class ConsoleShareConsumerIT {
         // The pipe has no reader by the time the JVM has started.
         String line =
                 Installation.HOME.resolve("bin/" + SCRIPT) + " " + commandLine("unprinted", "--max-messages 1 | true");
-        try (RunningProcess shell = RunningProcess.start("closed-pipe", work, Map.of(), List.of("bash", "-o", "pipefail", "-c", line))) {
+        try (RunningProcess shell =
+                RunningProcess.start("closed-pipe", work, Map.of(), List.of("bash", "-o", "pipefail", "-c", line))) {
             assertEquals(1, shell.awaitExit(LIMIT), shell::transcript);
         }
 
