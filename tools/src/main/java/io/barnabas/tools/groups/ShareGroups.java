@@ -103,13 +103,9 @@ final class ShareGroups {
     }
 
     private static GroupCommandException failure(Throwable cause, String call) {
-        String hint =
-                switch (GroupCommandException.error(cause)) {
-                    case GROUP_ID_NOT_FOUND -> "kafka-groups.sh --list shows the groups there are, with their types.";
-                    case UNSUPPORTED_VERSION ->
-                        "share groups need the feature share.version: see kafka-features.sh describe.";
-                    default -> null;
-                };
+        String hint = GroupCommandException.error(cause) == Errors.UNSUPPORTED_VERSION
+                ? "share groups need the feature share.version, which Apache Kafka 3 lacks: see kafka-features.sh describe."
+                : null;
         return GroupCommandException.ofCall(cause, call, hint);
     }
 
