@@ -73,7 +73,8 @@ public final class Hints {
                 "send smaller messages, or raise max.request.size of the producer (--producer-property) and"
                         + " max.message.bytes of the topic (kafka-configs.sh --alter --add-config).";
             case NON_EMPTY_GROUP -> "stop all consumers of the group first; --describe --members shows them.";
-            case GROUP_ID_NOT_FOUND -> "kafka-groups.sh --list shows the groups there are, with their types.";
+            case GROUP_ID_NOT_FOUND ->
+                "kafka-consumer-groups.sh --list shows the consumer groups, and kafka-groups.sh --list those of all types.";
             case COORDINATOR_NOT_AVAILABLE ->
                 "groups need the topic __consumer_offsets: with fewer brokers than offsets.topic.replication.factor"
                         + " (3 unless changed) it is not created; the broker's log says so.";
