@@ -7,7 +7,6 @@ import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
@@ -39,6 +38,7 @@ import io.barnabas.server.HttpListener;
 import io.barnabas.server.config.HttpListenerConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.network.PeerLogger;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class ConsoleListener implements HttpListener {
                         new PasswordLogins(security, new PeerLogger(broker.brokerId(), broker.time()), broker.time()))
                 : null;
         Access access = new Access(listener, authorizer(broker), logins);
-        BrokerClient brokers = closeLater(new BrokerClient(broker.broker()));
+        BrokerClient brokers = closeLater(new BrokerClient(id -> broker.broker().openLink(id, "console")));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
         addMonitoring(broker, offsets, access);
         addConsole(broker, brokers, offsets, closeLater(new PageThreads(access)));

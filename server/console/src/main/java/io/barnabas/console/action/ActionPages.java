@@ -2,7 +2,6 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.integration.JsonSource;
@@ -14,6 +13,7 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

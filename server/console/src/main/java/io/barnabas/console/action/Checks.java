@@ -5,9 +5,9 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 

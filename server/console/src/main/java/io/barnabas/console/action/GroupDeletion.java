@@ -6,12 +6,12 @@ import io.barnabas.common.message.DeleteGroupsRequestData;
 import io.barnabas.common.message.DeleteGroupsResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.GroupDescription;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
+import io.barnabas.server.link.BrokerClient;
 import java.util.List;
 
 /** Deletes a group without members. */

@@ -3,6 +3,7 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.link.BrokerClient;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -6,6 +6,7 @@ import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTo
 import io.barnabas.common.message.DescribeLogDirsResponseData;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.server.config.ConfigSource;
+import io.barnabas.server.link.BrokerClient;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,8 +2,8 @@ package io.barnabas.console.history;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.message.ApiVersionsRequestData;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,6 @@ package io.barnabas.console.overview;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
 import io.barnabas.controller.ElectionAdvice;
@@ -10,6 +9,7 @@ import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.link.BrokerClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

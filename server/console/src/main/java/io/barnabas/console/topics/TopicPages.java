@@ -1,6 +1,5 @@
 package io.barnabas.console.topics;
 
-import io.barnabas.console.cluster.BrokerClient;
 import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
@@ -17,6 +16,7 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.link.BrokerClient;
 import java.util.Map;
 import java.util.function.Supplier;
 

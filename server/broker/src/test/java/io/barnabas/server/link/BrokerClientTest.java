@@ -1,4 +1,4 @@
-package io.barnabas.console.cluster;
+package io.barnabas.server.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -10,9 +10,6 @@ import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.link.LinkException;
-import io.barnabas.server.link.ResponseHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,13 +1,9 @@
-package io.barnabas.console.cluster;
+package io.barnabas.server.link;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.server.Broker;
-import io.barnabas.server.link.BrokerLink;
-import io.barnabas.server.link.LinkException;
-import io.barnabas.server.link.ResponseHandler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,17 +25,11 @@ public final class BrokerClient implements AutoCloseable {
     /** A broker that has not answered in time is not asked again for this long. */
     private static final long PAUSE_MS = 10_000;
 
-    private static final String CLIENT_ID = "console";
-
     private final IntFunction<BrokerLink> links;
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
 
     /** A broker, and the newest version of each API that it knows. */
     private record Peer(BrokerLink link, CompletableFuture<Map<Short, Short>> versions) {}
-
-    public BrokerClient(Broker broker) {
-        this(brokerId -> broker.openLink(brokerId, CLIENT_ID));
-    }
 
     /** @param links opens a link to the broker with that id, or returns null if it is not known to be alive */
     public BrokerClient(IntFunction<BrokerLink> links) {
@@ -50,7 +40,7 @@ public final class BrokerClient implements AutoCloseable {
     public static <R> R await(CompletableFuture<R> answer) {
         return answer.handle((result, failure) -> {
                     if (failure != null) {
-                        LOG.debug("A broker has not answered the console", failure);
+                        LOG.debug("A broker has not answered", failure);
                     }
                     return result;
                 })
@@ -105,7 +95,7 @@ public final class BrokerClient implements AutoCloseable {
         Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         LinkException.Cause cause = reason instanceof LinkException failure ? failure.why() : null;
         if (cause == LinkException.Cause.TIMED_OUT || cause == LinkException.Cause.UNREACHABLE) {
-            // Requests on a closed link fail at once. Otherwise each page would wait for a broker that hangs.
+            // Requests on a closed link fail at once. Otherwise each caller would wait for a broker that hangs.
             peer.link().loop().schedule(() -> peers.remove(brokerId, peer), PAUSE_MS, TimeUnit.MILLISECONDS);
         } else if (cause != LinkException.Cause.CLOSED) {
             peers.remove(brokerId, peer);
