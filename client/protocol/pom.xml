@@ -183,6 +183,7 @@
             <argument>${message.sources}</argument>
             <argument>${message.specs}/kafka3/common/message</argument>
             <argument>${message.specs}/kafka4/common/message</argument>
+            <argument>${project.basedir}/src/main/message</argument>
           </arguments>
         </configuration>
         <dependencies>

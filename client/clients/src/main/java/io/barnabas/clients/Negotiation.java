@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 
 /** Asks a node for its supported versions. This is the first request on every connection (KIP-35, KIP-511). */
 public final class Negotiation {
-    private static final String SOFTWARE_NAME = "barnabas-java";
     private static final int ERROR_CODE_AT = Integer.BYTES;
 
     private Negotiation() {}
@@ -35,7 +34,8 @@ public final class Negotiation {
         ApiVersionsRequestData request = new ApiVersionsRequestData();
         return version < 3
                 ? request
-                : request.setClientSoftwareName(SOFTWARE_NAME).setClientSoftwareVersion(AppInfo.barnabasVersion());
+                : request.setClientSoftwareName(ApiKeys.OWN_CLIENT_SOFTWARE)
+                        .setClientSoftwareVersion(AppInfo.barnabasVersion());
     }
 
     /** A node that does not support the request's version answers in version 0, which every client can read. */

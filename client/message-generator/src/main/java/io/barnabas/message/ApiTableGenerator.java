@@ -32,7 +32,6 @@ final class ApiTableGenerator {
 
     String generateTypes() {
         JavaText out = new JavaText(PROTOCOL_PACKAGE);
-        out.importClass("java.util.EnumSet");
         out.importClass("java.util.Set");
         out.line("/** What the message specs say of each API. Versions are inclusive; no such version is -1. */");
         out.line("public enum ApiMessageType {");
@@ -49,7 +48,7 @@ final class ApiTableGenerator {
         Versions valid = request.root().versions();
         Versions deprecated = request.deprecated();
         out.line(
-                "%s(%d, \"%s\", new int[] {%d, %d, %d, %d, %d, %d}, %s, EnumSet.of(%s))%s",
+                "%s(%d, \"%s\", new int[] {%d, %d, %d, %d, %d, %d}, %s, Set.of(%s))%s",
                 constantName(apiName(request)),
                 request.apiKey(),
                 apiName(request),

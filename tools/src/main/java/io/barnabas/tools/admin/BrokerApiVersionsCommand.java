@@ -92,7 +92,11 @@ public final class BrokerApiVersionsCommand extends AdminTool {
     private static String text(BrokerApiVersions broker) {
         Map<Short, String> lines = new TreeMap<>();
         for (ApiVersion version : broker.versions()) {
-            lines.put(version.apiKey(), text(version));
+            // Apache's command is not told about them, and scripts compare the outputs.
+            if (!ApiKeys.hasId(version.apiKey())
+                    || !ApiKeys.forId(version.apiKey()).isPrivate()) {
+                lines.put(version.apiKey(), text(version));
+            }
         }
         for (ApiKeys api : ApiKeys.values()) {
             if (api.messageType.listeners().contains(ListenerType.ZK_BROKER)

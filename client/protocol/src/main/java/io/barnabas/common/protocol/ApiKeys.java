@@ -95,10 +95,15 @@ public enum ApiKeys {
     READ_SHARE_GROUP_STATE_SUMMARY(ApiMessageType.READ_SHARE_GROUP_STATE_SUMMARY, true),
     DESCRIBE_SHARE_GROUP_OFFSETS(ApiMessageType.DESCRIBE_SHARE_GROUP_OFFSETS),
     ALTER_SHARE_GROUP_OFFSETS(ApiMessageType.ALTER_SHARE_GROUP_OFFSETS),
-    DELETE_SHARE_GROUP_OFFSETS(ApiMessageType.DELETE_SHARE_GROUP_OFFSETS);
+    DELETE_SHARE_GROUP_OFFSETS(ApiMessageType.DELETE_SHARE_GROUP_OFFSETS),
+    DESCRIBE_BALANCER(ApiMessageType.DESCRIBE_BALANCER),
+    ALTER_BALANCER(ApiMessageType.ALTER_BALANCER);
 
-    /** One more than the highest number: the size of a table by API. Not every number below it has an API. */
-    public static final int ID_LIMIT = values()[values().length - 1].id + 1;
+    /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
+    public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";
+
+    /** Far above Apache's numbers, and above those from 10,000 on that Confluent uses. */
+    private static final int FIRST_PRIVATE_ID = 30_000;
 
     private static final ApiKeys[] BY_ID = byId();
 
@@ -123,7 +128,7 @@ public enum ApiKeys {
     }
 
     private static ApiKeys[] byId() {
-        ApiKeys[] table = new ApiKeys[ID_LIMIT];
+        ApiKeys[] table = new ApiKeys[values()[values().length - 1].id + 1];
         for (ApiKeys api : values()) {
             table[api.id] = api;
         }
@@ -132,7 +137,7 @@ public enum ApiKeys {
 
     /** Whether an API has this number. */
     public static boolean hasId(int id) {
-        return id >= 0 && id < ID_LIMIT && BY_ID[id] != null;
+        return id >= 0 && id < BY_ID.length && BY_ID[id] != null;
     }
 
     /** The API of a number; throws {@link IllegalArgumentException} unless {@link #hasId}. */
@@ -141,6 +146,11 @@ public enum ApiKeys {
             throw new IllegalArgumentException("Unexpected API key " + id);
         }
         return BY_ID[id];
+    }
+
+    /** Whether only Barnabas has it. Brokers advertise such an API only to {@link #OWN_CLIENT_SOFTWARE}. */
+    public boolean isPrivate() {
+        return id >= FIRST_PRIVATE_ID;
     }
 
     /** First version of the spec. */

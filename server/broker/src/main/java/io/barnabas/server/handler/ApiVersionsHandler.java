@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * ApiVersions 0 to 4: lists exactly the APIs and versions that this broker serves (KIP-35, KIP-511).
+ * ApiVersions 0 to 4: lists exactly the APIs and versions that this broker serves (KIP-35, KIP-511). Only our own
+ * clients learn of the private APIs, so that no other client or proxy meets numbers that it does not expect.
  *
  * <p>It also lists the features of the cluster (KIP-584).
  */
@@ -29,6 +30,7 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
     private static final Pattern CLIENT_INFORMATION = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final List<ApiVersion> served;
+    private final List<ApiVersion> servedToOthers;
     private final ApiVersion itself;
     private final Supplier<FeatureLevels> features;
 
@@ -40,6 +42,9 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         versions.add(versionsOf(this));
         versions.sort(Comparator.comparingInt(ApiVersion::apiKey));
         this.served = List.copyOf(versions);
+        this.servedToOthers = versions.stream()
+                .filter(version -> !ApiKeys.forId(version.apiKey()).isPrivate())
+                .toList();
         this.itself = versionsOf(this);
     }
 
@@ -63,7 +68,7 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         } else if (version >= FIRST_VERSION_WITH_CLIENT_INFORMATION) {
             respondToNamedClient(context, request);
         } else {
-            context.respond(response(context.apiVersion()));
+            context.respond(response(version, servedToOthers));
         }
     }
 
@@ -76,17 +81,18 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
         if (isValid(request.clientSoftwareName()) && isValid(request.clientSoftwareVersion())) {
             context.onClientInformation(
                     new ClientInformation(request.clientSoftwareName(), request.clientSoftwareVersion()));
-            context.respond(response(context.apiVersion()));
+            boolean own = request.clientSoftwareName().equals(ApiKeys.OWN_CLIENT_SOFTWARE);
+            context.respond(response(context.apiVersion(), own ? served : servedToOthers));
         } else {
             context.respond(new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
         }
     }
 
     /** Not shared, because each client has its own throttle time. */
-    private ApiVersionsResponseData response(short version) {
+    private ApiVersionsResponseData response(short version, List<ApiVersion> apis) {
         FeatureLevels levels = features.get();
         ApiVersionsResponseData response =
-                new ApiVersionsResponseData().setApiKeys(served).setFinalizedFeaturesEpoch(levels.epoch());
+                new ApiVersionsResponseData().setApiKeys(apis).setFinalizedFeaturesEpoch(levels.epoch());
         for (ClusterFeature feature : ClusterFeature.values()) {
             response.supportedFeatures()
                     .add(new SupportedFeatureKey()

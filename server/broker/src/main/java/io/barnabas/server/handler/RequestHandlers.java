@@ -9,9 +9,10 @@ import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
 import io.barnabas.server.security.Authorizer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  * read it without a lock.
  */
 public final class RequestHandlers {
-    private final List<RequestHandler<ApiMessage>> byId;
+    private final Map<ApiKeys, RequestHandler<ApiMessage>> byApi = new EnumMap<>(ApiKeys.class);
     private final List<RequestHandler<?>> handlers;
     private final Authorizer authorizer;
     private final RequestObserver observer;
@@ -65,14 +66,11 @@ public final class RequestHandlers {
         sorted.add(new ApiVersionsHandler(handlers, features));
         sorted.sort(Comparator.comparingInt(handler -> handler.apiKey().id));
         this.handlers = List.copyOf(sorted);
-        this.byId = new ArrayList<>(Collections.nCopies(ApiKeys.ID_LIMIT, null));
         for (RequestHandler<?> handler : sorted) {
             throwIfVersionsUnknown(handler);
-            int id = handler.apiKey().id;
-            if (byId.get(id) != null) {
+            if (byApi.put(handler.apiKey(), ofAnyRequest(handler)) != null) {
                 throw new IllegalArgumentException("two handlers for " + handler.apiKey());
             }
-            byId.set(id, ofAnyRequest(handler));
         }
     }
 
@@ -84,7 +82,7 @@ public final class RequestHandlers {
 
     /** The handler of this API, or null when it is not served or there is no such API. */
     public RequestHandler<ApiMessage> forId(int apiKey) {
-        return apiKey >= 0 && apiKey < byId.size() ? byId.get(apiKey) : null;
+        return ApiKeys.hasId(apiKey) ? byApi.get(ApiKeys.forId(apiKey)) : null;
     }
 
     /** Decides what the clients of these APIs may do. */

@@ -16,7 +16,7 @@ final class ResponseEncoder {
     private static final int MAX_GUESS_BYTES = 64 * 1024;
 
     /** The size of the last response of each API, as a guess for the next. Races only make a guess worse. */
-    private final int[] guesses = new int[ApiKeys.ID_LIMIT];
+    private final int[] guesses = new int[ApiKeys.values().length];
 
     /**
      * Writes a response, without flushing. Nothing has been written when this throws.
@@ -26,7 +26,7 @@ final class ResponseEncoder {
      *     its records have left their file
      */
     int write(Channel channel, ResponseHeader header, ApiMessage body, short version) {
-        int api = body.apiKey();
+        int api = ApiKeys.forId(body.apiKey()).ordinal();
         ByteBuf buffer = channel.alloc().ioBuffer(Math.max(guesses[api], MIN_GUESS_BYTES));
         ResponseWriter writer = new ResponseWriter(buffer);
         boolean written = false;

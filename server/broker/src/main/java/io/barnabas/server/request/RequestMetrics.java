@@ -14,13 +14,13 @@ import io.barnabas.server.handler.RequestObserver;
  * consumers and followers. Requests that verify transactions are only counted separately (KIP-890).
  */
 public final class RequestMetrics implements RequestObserver {
-    private static final int APIS = ApiKeys.ID_LIMIT;
+    private static final int APIS = ApiKeys.values().length;
     private static final int FETCH_CONSUMER = APIS;
     private static final int FETCH_FOLLOWER = APIS + 1;
     private static final int VERIFICATION = APIS + 2;
 
     private final Metrics metrics;
-    /** By API key, then the special kinds. Created with the first request, because most APIs are rarely used. */
+    /** By the ordinal of the API, then the special kinds. Created with the first request, because most APIs are rarely used. */
     private final ApiMetrics[] kinds = new ApiMetrics[APIS + 3];
 
     public RequestMetrics(Metrics metrics) {
@@ -29,7 +29,7 @@ public final class RequestMetrics implements RequestObserver {
 
     /** Registers the values of all APIs, as Apache does, for readers that expect them before the first request. */
     public void registerAll() {
-        ApiKeys.zkBrokerApis().forEach(api -> kind(api.id));
+        ApiKeys.zkBrokerApis().forEach(api -> kind(api.ordinal()));
         for (int special = APIS; special < kinds.length; special++) {
             kind(special);
         }
@@ -37,7 +37,7 @@ public final class RequestMetrics implements RequestObserver {
 
     @Override
     public void onEnd(ObservedRequest request) {
-        ApiMetrics api = kind(request.context().apiKey().id);
+        ApiMetrics api = kind(request.context().apiKey().ordinal());
         if (request.response() != null) {
             request.response().errorCodes(request.context().apiVersion(), api);
         }
@@ -76,7 +76,8 @@ public final class RequestMetrics implements RequestObserver {
         } else if (index == VERIFICATION) {
             created = new ApiMetrics(metrics, ApiKeys.ADD_PARTITIONS_TO_TXN, "AddPartitionsToTxnVerification");
         } else {
-            created = new ApiMetrics(metrics, ApiKeys.forId(index), ApiKeys.forId(index).name);
+            ApiKeys api = ApiKeys.values()[index];
+            created = new ApiMetrics(metrics, api, api.name);
         }
         kinds[index] = created;
         return created;

@@ -19,7 +19,8 @@ final class Release {
 
     /** Whether the API or message class of this name comes from the release. */
     static boolean defines(String name) {
-        return name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
+        return !name.contains("Balancer")
+                && name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
     }
 
     static List<ApiKeys> apis() {
