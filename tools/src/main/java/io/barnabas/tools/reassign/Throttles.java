@@ -1,5 +1,11 @@
 package io.barnabas.tools.reassign;
 
+import io.barnabas.metadata.ReplicationThrottles;
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.ConfigResource;
@@ -24,12 +30,6 @@ import java.util.concurrent.ExecutionException;
 
 /** Sets and removes the throttles for moving replicas (KIP-73). */
 final class Throttles {
-    private static final String LEADER_RATE = "leader.replication.throttled.rate";
-    private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
-    private static final String FOLDER_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-    private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
-
     private final Admin admin;
     private final PrintStream out;
 
@@ -103,12 +103,12 @@ final class Throttles {
 
     private static void add(Map<String, Set<String>> byTopic, TopicPartition partition, Set<Integer> brokers) {
         Set<String> replicas = byTopic.computeIfAbsent(partition.topic(), topic -> new TreeSet<>());
-        brokers.forEach(broker -> replicas.add(partition.partition() + ":" + broker));
+        brokers.forEach(broker -> replicas.add(ReplicationThrottles.entry(partition.partition(), broker)));
     }
 
     /** Limits moves between folders of a broker. */
     void limitFolderMoves(long bytesPerSecond, Set<Integer> brokers) throws ExecutionException, InterruptedException {
-        alterBrokers(brokers, List.of(set(FOLDER_RATE, Long.toString(bytesPerSecond))));
+        alterBrokers(brokers, List.of(set(LOG_DIRS_RATE, Long.toString(bytesPerSecond))));
         out.println("The replica-alter-dir throttle limit was set to " + bytesPerSecond + " B/s");
     }
 
@@ -128,7 +128,7 @@ final class Throttles {
         Set<Integer> missing = new TreeSet<>(brokers);
         live.forEach(node -> missing.remove(node.id()));
         brokers.removeAll(missing);
-        alterBrokers(brokers, List.of(delete(LEADER_RATE), delete(FOLLOWER_RATE), delete(FOLDER_RATE)));
+        alterBrokers(brokers, List.of(delete(LEADER_RATE), delete(FOLLOWER_RATE), delete(LOG_DIRS_RATE)));
         throwIfAny(missing);
         out.println("Clearing topic-level throttles on topic" + plural(topics) + " " + String.join(",", topics));
         Map<ConfigResource, List<AlterConfigOp>> changes = new LinkedHashMap<>();

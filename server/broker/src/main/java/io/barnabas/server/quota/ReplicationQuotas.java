@@ -1,5 +1,10 @@
 package io.barnabas.server.quota;
 
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -8,12 +13,6 @@ import java.util.function.LongSupplier;
  * topics' settings select the throttled replicas, and the brokers' settings the rate. Both are necessary.
  */
 public final class ReplicationQuotas {
-    private static final String LEADER_RATE = "leader.replication.throttled.rate";
-    private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
-    private static final String ALTER_LOG_DIRS_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-    private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
-
     private final int brokerId;
     private final ReplicationQuotaManager leader;
     private final ReplicationQuotaManager follower;
@@ -52,7 +51,7 @@ public final class ReplicationQuotas {
     public void onBrokerConfig(Map<String, String> ofAll, Map<String, String> ofBroker) {
         leader.updateQuota(rate(LEADER_RATE, ofAll, ofBroker));
         follower.updateQuota(rate(FOLLOWER_RATE, ofAll, ofBroker));
-        alterLogDirs.updateQuota(rate(ALTER_LOG_DIRS_RATE, ofAll, ofBroker));
+        alterLogDirs.updateQuota(rate(LOG_DIRS_RATE, ofAll, ofBroker));
     }
 
     private static long rate(String name, Map<String, String> ofAll, Map<String, String> ofBroker) {
