@@ -1,10 +1,11 @@
 package io.barnabas.server.quota;
 
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
 import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
 import static io.barnabas.metadata.ReplicationThrottles.LEADER_REPLICAS;
 import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
-import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
-import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
+
 import java.util.Map;
 import java.util.function.LongSupplier;
 

@@ -2,7 +2,6 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.messages.MessageSearch;
@@ -14,6 +13,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -5,6 +5,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.console.cluster.ReplicaSizes.ReplicaSize;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.barnabas.console.groups;
 
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
-import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -12,6 +11,7 @@ import io.barnabas.console.page.Slice;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

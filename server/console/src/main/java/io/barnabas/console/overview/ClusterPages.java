@@ -2,7 +2,6 @@ package io.barnabas.console.overview;
 
 import io.barnabas.console.brokers.BrokersPage;
 import io.barnabas.console.cluster.Disks;
-import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
@@ -14,6 +13,7 @@ import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.Map;
 
 /** The pages about the cluster as a whole, and the history that they show. */

@@ -1,6 +1,5 @@
 package io.barnabas.console.topics;
 
-import io.barnabas.console.cluster.PartitionOffsets;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicStatistics;
@@ -17,6 +16,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -40,6 +40,7 @@ import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
+import io.barnabas.server.link.PartitionOffsets;
 import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.netty.buffer.ByteBuf;

@@ -14,7 +14,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.console.cluster.FakeCluster;
-import io.barnabas.console.cluster.PartitionOffsets;
+import io.barnabas.server.link.PartitionOffsets;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

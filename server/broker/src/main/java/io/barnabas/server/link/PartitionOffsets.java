@@ -1,4 +1,4 @@
-package io.barnabas.console.cluster;
+package io.barnabas.server.link;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ListOffsetsRequestData;
@@ -8,7 +8,6 @@ import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
