@@ -22,6 +22,7 @@ class LayersTest {
         "io.barnabas.common.record..",
         "io.barnabas.metadata..",
         "io.barnabas.controller..",
+        "io.barnabas.balancer..",
         "io.barnabas.partition..",
         "io.barnabas.coordinator..",
         "io.barnabas.storage.compaction..",

@@ -1,0 +1,17 @@
+package io.barnabas.balancer;
+
+/** Why a partition moves. A goal never undoes one that comes before it here. */
+public enum Goal {
+    /** A drained broker has no replicas. */
+    DRAIN,
+    /** The replicas of a partition are in as many racks as possible (KIP-36). */
+    RACKS,
+    /** No volume is nearly full while another one has room. */
+    VOLUMES,
+    /** The brokers have about the same bytes, and so have the log directories of each broker. */
+    BYTES,
+    /** The brokers lead about the same write rate. */
+    LEADERS,
+    /** The brokers have about the same number of replicas. */
+    REPLICAS
+}

@@ -1,0 +1,156 @@
+package io.barnabas.balancer;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Evens out one kind of load among brokers, or among log directories. It acts when one of them is more than 10 % from the mean,
+ * and stops at 5 %, so that a cluster at the limit does not move data all the time. Every step lowers the variance, so it ends.
+ *
+ * @param <B> what has the load
+ */
+final class Leveller<B> {
+    private static final double TRIGGER_SHARE = 0.1;
+    /** A heavier step would do little more than swap the roles of the two. */
+    private static final double MAX_SHARE_OF_GAP = 0.75;
+
+    private final List<B> members;
+    private final ToLongFunction<B> load;
+    private final String more;
+    private final String less;
+    private final double mean;
+    private final double trigger;
+
+    /** Tries to shift load. */
+    @FunctionalInterface
+    interface Step<B> {
+        /** Returns false if no partition can go that way. */
+        boolean take(B from, B to, Amount amount, String reason);
+    }
+
+    /** A member during {@link #level}. */
+    private final class Bin {
+        final B member;
+        final int number;
+        final double firstDistance;
+        final String reason;
+        /** The numbers of the bins to which it cannot give. */
+        final BitSet refused = new BitSet();
+
+        long current;
+
+        Bin(B member, int number) {
+            this.member = member;
+            this.number = number;
+            this.current = load.applyAsLong(member);
+            this.firstDistance = Math.abs(current - mean);
+            this.reason = describe(member);
+        }
+    }
+
+    /**
+     * @param members all that count for the mean
+     * @param floor smaller distances from the mean never count
+     * @param more how a load above the mean is called after a percentage, such as "more bytes"
+     */
+    Leveller(List<B> members, ToLongFunction<B> load, long floor, String more, String less) {
+        this.members = members;
+        this.load = load;
+        this.more = more;
+        this.less = less;
+        this.mean = members.stream().mapToLong(load).average().orElse(0);
+        this.trigger = Math.max(TRIGGER_SHARE * mean, (double) floor);
+    }
+
+    double mean() {
+        return mean;
+    }
+
+    /** The distance from the mean at which it stops. */
+    double band() {
+        return trigger / 2;
+    }
+
+    /** The members that are too far from the mean. */
+    Stream<B> outliers() {
+        return members.stream().filter(member -> Math.abs(load.applyAsLong(member) - mean) > trigger);
+    }
+
+    /** A clause such as "broker 1 has 33 % more bytes than the mean". */
+    String describe(B member) {
+        double distance = load.applyAsLong(member) - mean;
+        return member + " has " + Math.round(100 * Math.abs(distance) / mean) + " % " + (distance > 0 ? more : less)
+                + " than the mean";
+    }
+
+    /** Whether there is work for {@link #level}. If it has begun earlier, it goes on until the band is reached. */
+    boolean isUneven(Predicate<B> active, boolean begun) {
+        double limit = begun ? band() : trigger;
+        return members.stream().filter(active).anyMatch(member -> Math.abs(load.applyAsLong(member) - mean) > limit);
+    }
+
+    /**
+     * Shifts load among the active members.
+     *
+     * @param sameSide whether it may also shift among those above, or among those below the mean. That helps where racks or full
+     *     volumes make the mean unreachable
+     * @return whether it has changed anything
+     */
+    boolean level(Predicate<B> active, boolean sameSide, Step<B> step) {
+        List<Bin> bins = new ArrayList<>();
+        members.stream().filter(active).forEach(member -> bins.add(new Bin(member, bins.size())));
+        boolean changed = sweep(bins, false, step);
+        return (sameSide && sweep(bins, true, step)) || changed;
+    }
+
+    private boolean sweep(List<Bin> bins, boolean sameSide, Step<B> step) {
+        Comparator<Bin> lowestFirst =
+                Comparator.<Bin>comparingLong(bin -> bin.current).thenComparingInt(bin -> bin.number);
+        BitSet finished = new BitSet();
+        boolean changed = false;
+        bins.sort(lowestFirst);
+        int highest = bins.size() - 1;
+        while (highest > 0) {
+            Bin from = bins.get(highest);
+            if (!finished.get(from.number) && give(from, bins, sameSide, step)) {
+                changed = true;
+                bins.sort(lowestFirst);
+                highest = bins.size() - 1;
+            } else {
+                finished.set(from.number);
+                highest--;
+            }
+        }
+        return changed;
+    }
+
+    /** Takes one step to the lowest bin that accepts one. */
+    private boolean give(Bin from, List<Bin> bins, boolean sameSide, Step<B> step) {
+        double above = from.current - mean;
+        for (Bin to : bins) {
+            double below = mean - to.current;
+            double gap = above + below;
+            boolean opposite = above > 0 && below > 0;
+            if (gap <= band() || (!opposite && !sameSide)) {
+                return false;
+            }
+            if (Math.max(above, below) <= (opposite ? band() : trigger) || from.refused.get(to.number)) {
+                continue;
+            }
+            double enough = opposite ? Math.min(above, below) : gap / 2;
+            String reason = from.firstDistance >= to.firstDistance ? from.reason : to.reason;
+            if (step.take(from.member, to.member, new Amount(enough, enough, MAX_SHARE_OF_GAP * gap), reason)) {
+                from.current = load.applyAsLong(from.member);
+                to.current = load.applyAsLong(to.member);
+                return true;
+            }
+            from.refused.set(to.number);
+        }
+        return false;
+    }
+}

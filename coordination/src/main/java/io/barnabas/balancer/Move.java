@@ -1,0 +1,41 @@
+package io.barnabas.balancer;
+
+import io.barnabas.common.TopicPartition;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * All that a plan changes about one partition.
+ *
+ * @param from the replicas before the move, the preferred leader first
+ * @param to the replicas after it
+ * @param copies the log directory on each broker that gets a copy: as a new replica, or from another of its directories
+ * @param replicaBytes the size of one replica
+ * @param writeRate of the partition, bytes per second
+ * @param reason a clause for the operator
+ */
+public record Move(
+        TopicPartition partition,
+        List<Integer> from,
+        List<Integer> to,
+        SortedMap<Integer, String> copies,
+        long replicaBytes,
+        long writeRate,
+        Goal goal,
+        String reason) {
+
+    /** The bytes to copy; 0 for a leader change. */
+    public long bytes() {
+        return replicaBytes * copies.size();
+    }
+
+    /** The brokers that get a new replica. */
+    public List<Integer> added() {
+        return to.stream().filter(broker -> !from.contains(broker)).toList();
+    }
+
+    /** The brokers whose replica goes to another of their log directories. */
+    public List<Integer> betweenDirs() {
+        return copies.keySet().stream().filter(from::contains).toList();
+    }
+}

@@ -1,0 +1,323 @@
+package io.barnabas.balancer;
+
+import io.barnabas.balancer.Plan.Load;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A snapshot that the planner changes step by step. It keeps the sums, and knows where a replica may go. */
+final class Placement {
+    private static final int UNKNOWN_RACK = -1;
+    private static final Comparator<Part> BY_RANK = Comparator.comparingInt(part -> part.rank);
+
+    /** In the order of their ids. */
+    final List<Host> hosts;
+    /** The smallest first. */
+    final List<Part> parts = new ArrayList<>();
+
+    /** A broker. */
+    static final class Host {
+        final Snapshot.Broker broker;
+        /** Brokers without a rack share one. */
+        final int rack;
+
+        final List<Disk> disks = new ArrayList<>();
+        /** The smallest first. */
+        final List<Part> parts = new ArrayList<>();
+
+        long bytes;
+        long writeRate;
+        int leaders;
+
+        private Host(Snapshot.Broker broker, int rack) {
+            this.broker = broker;
+            this.rack = rack;
+            broker.dirs().forEach(dir -> disks.add(new Disk(this, dir)));
+        }
+
+        /** Whether it may give and get replicas and leaders to even out the load. */
+        boolean isSteady() {
+            return broker.alive() && !broker.restarting() && !broker.drained() && !disks.isEmpty();
+        }
+
+        /** The disk with the fewest bytes among those that have room. */
+        @Nullable
+        Disk diskFor(Part part, double maxFill) {
+            Disk best = null;
+            for (Disk disk : disks) {
+                if (disk.room(maxFill) >= part.bytes && (best == null || disk.bytes < best.bytes)) {
+                    best = disk;
+                }
+            }
+            return best;
+        }
+
+        long room(double maxFill) {
+            return disks.stream().mapToLong(disk -> disk.room(maxFill)).max().orElse(0);
+        }
+
+        private @Nullable Disk disk(String path) {
+            for (Disk disk : disks) {
+                if (disk.dir.path().equals(path)) {
+                    return disk;
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public String toString() {
+            return "broker " + broker.id();
+        }
+    }
+
+    /** A log directory. */
+    static final class Disk {
+        final Host host;
+        final Snapshot.LogDir dir;
+        long bytes;
+
+        private Disk(Host host, Snapshot.LogDir dir) {
+            this.host = host;
+            this.dir = dir;
+        }
+
+        /** The used share of its volume, 0 to 1; 0 if that is unknown. */
+        double fill() {
+            return dir.totalBytes() <= 0 ? 0 : (double) (dir.otherBytes() + bytes) / dir.totalBytes();
+        }
+
+        /** The bytes above this share of the volume. Negative if there is room. */
+        long excess(double maxFill) {
+            return dir.totalBytes() <= 0
+                    ? -Long.MAX_VALUE
+                    : dir.otherBytes() + bytes - (long) (maxFill * dir.totalBytes());
+        }
+
+        long room(double maxFill) {
+            return Math.max(0, -excess(maxFill));
+        }
+
+        @Override
+        public String toString() {
+            return dir.path() + " on " + host;
+        }
+    }
+
+    /** A partition. */
+    static final class Part {
+        final Snapshot.Partition origin;
+        final long bytes;
+        /** The preferred leader first. */
+        final Host[] hosts;
+
+        private final @Nullable Disk[] disks;
+        private int rank;
+        private @Nullable Goal goal;
+        private String reason = "";
+
+        private Part(Snapshot.Partition origin, Map<Integer, Host> byId) {
+            this.origin = origin;
+            this.bytes = origin.bytes();
+            this.hosts = new Host[origin.replicas().size()];
+            this.disks = new Disk[hosts.length];
+            for (int i = 0; i < hosts.length; i++) {
+                hosts[i] = Objects.requireNonNull(byId.get(origin.replicas().get(i)));
+                disks[i] = hosts[i].disk(origin.dirs().get(i));
+            }
+        }
+
+        /** A reassignment ends only when all its replicas are in sync, so none of them may be down. */
+        boolean isFree() {
+            for (Host host : hosts) {
+                if (!host.broker.alive()) {
+                    return false;
+                }
+            }
+            return origin.movable();
+        }
+
+        boolean isOn(Host host) {
+            return indexOf(host) >= 0;
+        }
+
+        @Nullable
+        Disk diskOn(Host host) {
+            return disks[indexOf(host)];
+        }
+
+        /** Whether a replica other than the one on this broker is in the rack. */
+        boolean usesRack(int rack, Host except) {
+            for (Host host : hosts) {
+                if (host != except && host.rack == rack) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Whether it is in as many racks as before if the replica on this broker goes to that rack. */
+        boolean keepsRacks(Host from, int rack) {
+            return from.rack == UNKNOWN_RACK || usesRack(from.rack, from) || !usesRack(rack, from);
+        }
+
+        boolean mayGo(Host from, Host to) {
+            return !isOn(to) && keepsRacks(from, to.rack);
+        }
+
+        private int indexOf(Host host) {
+            for (int i = 0; i < hosts.length; i++) {
+                if (hosts[i] == host) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+
+        /** The first copy explains a move. */
+        private void explain(Goal why, String clause) {
+            if (goal == null || goal == Goal.LEADERS) {
+                goal = why;
+                reason = clause;
+            }
+        }
+    }
+
+    Placement(Snapshot snapshot) {
+        Map<Integer, Host> byId = new HashMap<>();
+        Map<String, Integer> racks = new HashMap<>();
+        for (Snapshot.Broker broker : snapshot.brokers()) {
+            int rack = racks.computeIfAbsent(Objects.requireNonNullElse(broker.rack(), ""), name -> racks.size());
+            byId.put(broker.id(), new Host(broker, broker.alive() ? rack : UNKNOWN_RACK));
+        }
+        hosts = List.copyOf(new TreeMap<>(byId).values());
+        snapshot.partitions().forEach(partition -> parts.add(new Part(partition, byId)));
+        parts.sort(Comparator.<Part>comparingLong(part -> part.bytes).thenComparing(part -> part.origin.name()));
+        int rank = 0;
+        for (Part part : parts) {
+            part.rank = rank++;
+            for (int i = 0; i < part.hosts.length; i++) {
+                part.hosts[i].parts.add(part);
+                count(part, i, 1);
+            }
+        }
+    }
+
+    /** Moves the replica on a broker to a disk of the same or of another broker. It keeps its place in the list of replicas. */
+    void move(Part part, Host from, Disk to, Goal goal, String reason) {
+        put(part, part.indexOf(from), to.host, to);
+        part.explain(goal, reason);
+    }
+
+    /** Takes back all changes of a partition. */
+    void restore(Part part) {
+        Map<Integer, Host> byId = new HashMap<>();
+        hosts.forEach(host -> byId.put(host.broker.id(), host));
+        Part original = new Part(part.origin, byId);
+        for (int i = 0; i < part.hosts.length; i++) {
+            put(part, i, original.hosts[i], original.disks[i]);
+        }
+        part.goal = null;
+    }
+
+    /** Makes another of its replicas the preferred leader. */
+    void lead(Part part, Host leader, String reason) {
+        int other = part.indexOf(leader);
+        Host previous = part.hosts[0];
+        Disk previousDisk = part.disks[0];
+        count(part, 0, -1);
+        count(part, other, -1);
+        part.hosts[0] = leader;
+        part.disks[0] = part.disks[other];
+        part.hosts[other] = previous;
+        part.disks[other] = previousDisk;
+        count(part, 0, 1);
+        count(part, other, 1);
+        part.explain(Goal.LEADERS, reason);
+    }
+
+    private static void put(Part part, int index, Host host, @Nullable Disk disk) {
+        List<Part> left = part.hosts[index].parts;
+        left.remove(Collections.binarySearch(left, part, BY_RANK));
+        host.parts.add(-Collections.binarySearch(host.parts, part, BY_RANK) - 1, part);
+        count(part, index, -1);
+        part.hosts[index] = host;
+        part.disks[index] = disk;
+        count(part, index, 1);
+    }
+
+    private static void count(Part part, int index, int sign) {
+        Host host = part.hosts[index];
+        Disk disk = part.disks[index];
+        host.bytes += sign * part.bytes;
+        if (disk != null) {
+            disk.bytes += sign * part.bytes;
+        }
+        if (index == 0) {
+            host.leaders += sign;
+            host.writeRate += sign * part.origin.writeRate();
+        }
+    }
+
+    List<Host> steadyHosts() {
+        return hosts.stream().filter(Host::isSteady).toList();
+    }
+
+    Map<Integer, Load> loads() {
+        Map<Integer, Load> loads = new TreeMap<>();
+        for (Host host : hosts) {
+            Map<String, Long> byDir = new TreeMap<>();
+            host.disks.forEach(disk -> byDir.put(disk.dir.path(), disk.bytes));
+            loads.put(host.broker.id(), new Load(host.bytes, host.parts.size(), host.leaders, host.writeRate, byDir));
+        }
+        return loads;
+    }
+
+    /** The difference to the snapshot. So a replica that the planner has moved twice is copied once, or not at all. */
+    List<Move> moves() {
+        List<Move> moves = new ArrayList<>();
+        for (Part part : parts) {
+            Goal goal = part.goal;
+            if (goal == null) {
+                continue;
+            }
+            Snapshot.Partition origin = part.origin;
+            List<Integer> to =
+                    Stream.of(part.hosts).map(host -> host.broker.id()).toList();
+            SortedMap<Integer, String> copies = copies(part);
+            if (!copies.isEmpty() || !to.get(0).equals(origin.replicas().get(0))) {
+                moves.add(new Move(
+                        origin.name(),
+                        origin.replicas(),
+                        to,
+                        copies,
+                        part.bytes,
+                        origin.writeRate(),
+                        goal,
+                        part.reason));
+            }
+        }
+        return moves;
+    }
+
+    private static SortedMap<Integer, String> copies(Part part) {
+        SortedMap<Integer, String> copies = new TreeMap<>();
+        for (int i = 0; i < part.hosts.length; i++) {
+            int id = part.hosts[i].broker.id();
+            int before = part.origin.replicas().indexOf(id);
+            Disk disk = part.disks[i];
+            if (disk != null && (before < 0 || !part.origin.dirs().get(before).equals(disk.dir.path()))) {
+                copies.put(id, disk.dir.path());
+            }
+        }
+        return copies;
+    }
+}

@@ -1,0 +1,261 @@
+package io.barnabas.balancer;
+
+import io.barnabas.balancer.Placement.Disk;
+import io.barnabas.balancer.Placement.Host;
+import io.barnabas.balancer.Placement.Part;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the moves that balance a cluster. It works through the {@linkplain Goal goals} again and again until a pass changes nothing.
+ * Whether a pass finds a step depends only on where the replicas are, so a second plan after the first one is empty. A goal that
+ * cannot be reached becomes a note, and does not hold up the others.
+ */
+public final class Planner {
+    /** Bounds the time. Random clusters need less than half as many. */
+    private static final int MAX_PASSES = 40;
+
+    private static final int MAX_NOTES = 20;
+    /** Bytes per second. Smaller differences are not worth the pause that a leader change means for clients. */
+    private static final long MIN_WRITE_RATE = 100 * 1024;
+
+    private static final int MIN_REPLICAS = 2;
+
+    private final Placement placement;
+    private final Options options;
+    /** A broker that is away counts for the mean, because it is expected back. */
+    private final List<Host> members;
+    /** Otherwise the others would share out what has to go to that broker soon. */
+    private final boolean nobodyRestarts;
+
+    /**
+     * What to plan.
+     *
+     * @param minBytes a smaller distance from the mean moves nothing; 1 or more
+     * @param begun whether an earlier plan was not finished. Then it also acts between 5 and 10 % from the mean
+     */
+    public record Options(Set<Goal> goals, long minBytes, boolean begun) {}
+
+    private Planner(Snapshot snapshot, Options options) {
+        this.placement = new Placement(snapshot);
+        this.options = options;
+        this.members =
+                placement.hosts.stream().filter(host -> !host.broker.drained()).toList();
+        this.nobodyRestarts = members.stream().noneMatch(host -> host.broker.restarting());
+    }
+
+    /** The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions. */
+    public static Plan plan(Snapshot snapshot, Options options) {
+        return new Planner(snapshot, options).plan();
+    }
+
+    /** Says in a sentence why the drained brokers can never be emptied, if that is so. What passes with time is no reason. */
+    public static Optional<String> whyUndrainable(Snapshot snapshot) {
+        Placement placement = new Placement(new Snapshot(
+                snapshot.brokers().stream()
+                        .map(each -> new Snapshot.Broker(
+                                each.id(), each.rack(), each.alive(), false, each.drained(), each.dirs()))
+                        .toList(),
+                snapshot.partitions().stream()
+                        .map(each -> new Snapshot.Partition(
+                                each.name(), each.replicas(), each.dirs(), each.bytes(), each.writeRate(), true))
+                        .toList()));
+        if (placement.steadyHosts().isEmpty()) {
+            return Optional.of("No broker would be left.");
+        }
+        Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
+        repairs.drain();
+        return repairs.drainObstacles().findFirst();
+    }
+
+    private Plan plan() {
+        Map<Integer, Plan.Load> before = placement.loads();
+        boolean changed = true;
+        for (int pass = 0; changed && pass < MAX_PASSES; pass++) {
+            changed = false;
+            for (Goal goal : Goal.values()) {
+                changed |= options.goals().contains(goal) && pursue(goal);
+            }
+        }
+        List<Move> moves = placement.moves();
+        moves.sort(Comparator.<Move, Boolean>comparing(move -> !move.copies().isEmpty())
+                .thenComparing(Move::goal)
+                .thenComparing(Move::partition));
+        List<String> notes = Stream.of(Goal.values())
+                .filter(options.goals()::contains)
+                .flatMap(this::notes)
+                .limit(MAX_NOTES)
+                .toList();
+        return new Plan(moves, notes, before, placement.loads());
+    }
+
+    private boolean pursue(Goal goal) {
+        Volumes volumes = new Volumes(placement);
+        double ceiling = volumes.ceiling();
+        return switch (goal) {
+            case DRAIN -> new Repairs(placement, ceiling).drain();
+            case RACKS -> new Repairs(placement, ceiling).spreadOverRacks();
+            case VOLUMES -> volumes.relieve(options.begun());
+            case BYTES -> levelBytes(ceiling);
+            case LEADERS -> levelLeaders();
+            case REPLICAS -> levelReplicas(ceiling);
+        };
+    }
+
+    private Stream<String> notes(Goal goal) {
+        return switch (goal) {
+            case DRAIN -> drainNotes();
+            case RACKS -> Stream.empty();
+            case VOLUMES -> new Volumes(placement).notes();
+            case BYTES ->
+                notes(bytes(), "Racks, full volumes, large partitions or brokers that are away allow no better.");
+            case LEADERS -> notes(writeRates(), "No leader change improves that.");
+            // Bytes come first, so uneven counts are normal.
+            case REPLICAS -> Stream.empty();
+        };
+    }
+
+    private static Stream<String> notes(Leveller<Host> leveller, String why) {
+        return leveller.outliers().map(host -> "In the end, " + leveller.describe(host) + ". " + why);
+    }
+
+    private Stream<String> drainNotes() {
+        Stream<String> kept = placement.hosts.stream()
+                .filter(host -> host.broker.drained() && !host.parts.isEmpty())
+                .map(host -> "The drained " + host + " keeps " + host.parts.size() + " of its replicas.");
+        return Stream.concat(kept, new Repairs(placement, Volumes.MAX_FILL).drainObstacles());
+    }
+
+    private Leveller<Host> bytes() {
+        return new Leveller<>(members, host -> host.bytes, options.minBytes(), "more bytes", "fewer bytes");
+    }
+
+    private Leveller<Host> writeRates() {
+        return new Leveller<>(
+                members, host -> host.writeRate, MIN_WRITE_RATE, "more writes to lead", "fewer writes to lead");
+    }
+
+    private Leveller<Host> replicas() {
+        return new Leveller<>(members, host -> host.parts.size(), MIN_REPLICAS, "more replicas", "fewer replicas");
+    }
+
+    private boolean levelBytes(double ceiling) {
+        boolean changed = levelBrokers(ceiling);
+        for (Host host : placement.steadyHosts()) {
+            changed |= levelDisks(host, ceiling);
+        }
+        return changed;
+    }
+
+    private boolean levelBrokers(double ceiling) {
+        Leveller<Host> bytes = bytes();
+        double meanReplicas = replicas().mean();
+        RackExits exits = new RackExits();
+        return bytes.isUneven(Host::isSteady, options.begun())
+                && bytes.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
+                    if (!exits.exist(from, to)) {
+                        return false;
+                    }
+                    // Replicas of this size even out the counts with the same bytes.
+                    double size = (bytes.mean() - to.bytes) / Math.max(1, meanReplicas - to.parts.size());
+                    Part part = (size > 0 ? amount.aimingAt(size) : amount)
+                            .atMost((double) to.room(ceiling))
+                            .pick(
+                                    from.parts,
+                                    from.bytes,
+                                    each -> each.bytes,
+                                    each -> each.mayGo(from, to) && each.isFree());
+                    return part != null && move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason);
+                });
+    }
+
+    private boolean levelDisks(Host host, double ceiling) {
+        Leveller<Disk> bytes =
+                new Leveller<>(host.disks, disk -> disk.bytes, options.minBytes(), "more bytes", "fewer bytes");
+        return bytes.isUneven(disk -> true, options.begun())
+                && bytes.level(disk -> true, true, (from, to, amount, reason) -> {
+                    Part part = amount.atMost((double) to.room(ceiling))
+                            .pick(
+                                    host.parts,
+                                    host.bytes,
+                                    each -> each.bytes,
+                                    each -> each.diskOn(host) == from && each.isFree());
+                    return part != null && move(part, host, to, Goal.BYTES, reason);
+                });
+    }
+
+    /** Changes only the order of replicas, so it copies nothing. */
+    private boolean levelLeaders() {
+        Leveller<Host> rates = writeRates();
+        if (!rates.isUneven(Host::isSteady, false)) {
+            return false;
+        }
+        ToLongFunction<Part> rate = part -> part.origin.writeRate();
+        Map<Host, List<Part>> led = new IdentityHashMap<>();
+        placement.parts.stream()
+                .filter(part -> rate.applyAsLong(part) > 0)
+                .sorted(Comparator.comparingLong(rate))
+                .forEach(part -> led.computeIfAbsent(part.hosts[0], host -> new ArrayList<>())
+                        .add(part));
+        return rates.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
+            List<Part> given = led.getOrDefault(from, List.of());
+            Part part = amount.pick(given, from.writeRate, rate, each -> each.isOn(to) && each.isFree());
+            if (part == null) {
+                return false;
+            }
+            List<Part> taken = led.computeIfAbsent(to, host -> new ArrayList<>());
+            given.remove(part);
+            taken.add(Amount.firstAtLeast(taken, rate, (double) rate.applyAsLong(part)), part);
+            placement.lead(part, to, reason);
+            return true;
+        });
+    }
+
+    /** Moves the smallest replicas, as long as the bytes of both brokers stay even. */
+    private boolean levelReplicas(double ceiling) {
+        Leveller<Host> counts = replicas();
+        Leveller<Host> bytes = bytes();
+        RackExits exits = new RackExits();
+        return counts.isUneven(Host::isSteady, options.begun())
+                && counts.level(Host::isSteady, nobodyRestarts, (from, to, amount, reason) -> {
+                    double slack = bytes.band() + Math.min(from.bytes - bytes.mean(), bytes.mean() - to.bytes);
+                    double most = Math.min(Math.max(0, slack), (double) to.room(ceiling));
+                    return exits.exist(from, to)
+                            && from.parts.stream()
+                                    .takeWhile(part -> part.bytes <= most)
+                                    .filter(part -> part.mayGo(from, to) && part.isFree())
+                                    .findFirst()
+                                    .map(part -> move(part, from, to.diskFor(part, ceiling), Goal.REPLICAS, reason))
+                                    .orElse(false);
+                });
+    }
+
+    private boolean move(Part part, Host from, @Nullable Disk to, Goal goal, String reason) {
+        placement.move(part, from, Objects.requireNonNull(to), goal, reason);
+        return true;
+    }
+
+    /**
+     * Remembers whether any replica of a broker may go to a rack. With as many racks as replicas none may, and the planner would
+     * search all of them again for each broker of that rack.
+     */
+    private static final class RackExits {
+        private final Map<Host, Map<Integer, Boolean>> known = new IdentityHashMap<>();
+
+        boolean exist(Host from, Host to) {
+            return known.computeIfAbsent(from, host -> new HashMap<>())
+                    .computeIfAbsent(
+                            to.rack, rack -> from.parts.stream().anyMatch(part -> part.keepsRacks(from, rack)));
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.barnabas.balancer;
+
+import io.barnabas.balancer.Placement.Disk;
+import io.barnabas.balancer.Placement.Host;
+import io.barnabas.balancer.Placement.Part;
+import io.barnabas.controller.ReplicaPlacer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Moves the replicas that are where they must not be: on a drained broker, or in one rack with another replica. */
+final class Repairs {
+    private final Placement placement;
+    private final List<Host> steady;
+    private final double ceiling;
+    /** Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are. */
+    private final long smallBytes;
+
+    /** @param ceiling see {@link Volumes#ceiling} */
+    Repairs(Placement placement, double ceiling) {
+        this.placement = placement;
+        this.steady = placement.steadyHosts();
+        this.ceiling = ceiling;
+        this.smallBytes = (long) placement.parts.stream()
+                        .mapToLong(part -> part.bytes)
+                        .average()
+                        .orElse(0)
+                / 10;
+    }
+
+    /** Returns whether it has moved anything. The largest go first, so that the small ones can even out the rest. */
+    boolean drain() {
+        boolean changed = false;
+        for (Host host : placement.hosts) {
+            List<Part> parts = host.broker.drained() ? List.copyOf(host.parts) : List.of();
+            for (int i = parts.size() - 1; i >= 0; i--) {
+                changed |= mayDrain(parts.get(i)) && drain(parts.get(i));
+            }
+        }
+        return changed;
+    }
+
+    private static boolean mayDrain(Part part) {
+        return part.origin.movable()
+                && Stream.of(part.hosts).allMatch(host -> host.broker.alive() || host.broker.drained());
+    }
+
+    private boolean drain(Part part) {
+        boolean changed = false;
+        for (Host from : part.hosts.clone()) {
+            Disk to = from.broker.drained() ? target(part, from, host -> part.mayGo(from, host)) : null;
+            if (to != null) {
+                placement.move(part, from, to, Goal.DRAIN, from + " is drained");
+                changed = true;
+            }
+        }
+        if (changed && !part.isFree()) {
+            // It keeps a replica that is down, so the reassignment would never end.
+            placement.restore(part);
+            return false;
+        }
+        return changed;
+    }
+
+    /** A sentence for each drained broker that keeps replicas although they could move. */
+    Stream<String> drainObstacles() {
+        return placement.hosts.stream().filter(host -> host.broker.drained()).flatMap(host -> host.parts.stream()
+                .filter(Repairs::mayDrain)
+                .limit(1)
+                .map(part -> part.origin.name() + " cannot leave " + host + ": " + obstacle(part, host) + "."));
+    }
+
+    private String obstacle(Part part, Host from) {
+        if (steady.size() < part.hosts.length) {
+            return "it has " + part.hosts.length + " replicas, and " + steady.size() + " of the brokers can take one";
+        }
+        return steady.stream().anyMatch(host -> part.mayGo(from, host))
+                ? "no volume that it may go to has room for it"
+                : "it would be in fewer racks, because no other broker can take its place in the rack "
+                        + from.broker.rack();
+    }
+
+    /** Returns whether it has moved anything. As for new topics, racks count only if every broker has one. */
+    boolean spreadOverRacks() {
+        List<ReplicaPlacer.Candidate> candidates = steady.stream()
+                .map(host -> new ReplicaPlacer.Candidate(host.broker.id(), Optional.ofNullable(host.broker.rack())))
+                .toList();
+        long racks = steady.stream().mapToInt(host -> host.rack).distinct().count();
+        if (racks < 2 || ReplicaPlacer.isRackInformationIncomplete(candidates)) {
+            return false;
+        }
+        boolean changed = false;
+        for (int i = placement.parts.size() - 1; i >= 0; i--) {
+            changed |= spread(placement.parts.get(i));
+        }
+        return changed;
+    }
+
+    private boolean spread(Part part) {
+        Host from = fullestThatSharesRack(part);
+        Disk to = from == null || !part.isFree()
+                ? null
+                : target(part, from, host -> host.rack != from.rack && !part.usesRack(host.rack, from));
+        if (from == null || to == null) {
+            return false;
+        }
+        placement.move(part, from, to, Goal.RACKS, "several of its replicas are in the rack " + from.broker.rack());
+        return true;
+    }
+
+    private static @Nullable Host fullestThatSharesRack(Part part) {
+        Host fullest = null;
+        for (Host host : part.hosts) {
+            if (part.usesRack(host.rack, host) && host.isSteady() && (fullest == null || host.bytes > fullest.bytes)) {
+                fullest = host;
+            }
+        }
+        return fullest;
+    }
+
+    /** A further rack counts most, then a volume with plenty of room, then the load. */
+    private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
+        return steady.stream()
+                .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
+                .min(Comparator.<Host, Boolean>comparing(host -> part.usesRack(host.rack, from))
+                        .thenComparing(host -> host.diskFor(part, ceiling) == null)
+                        .thenComparingLong(host -> part.bytes <= smallBytes ? host.parts.size() : host.bytes))
+                .map(host -> Objects.requireNonNullElse(
+                        host.diskFor(part, ceiling), Objects.requireNonNull(host.diskFor(part, Volumes.MAX_FILL))))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,49 @@
+package io.barnabas.balancer;
+
+import io.barnabas.common.TopicPartition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the planner knows of a cluster. Running moves count as finished. Sizes are in bytes.
+ *
+ * @param brokers all that run, have replicas or are drained
+ */
+public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
+    /**
+     * A broker.
+     *
+     * @param rack null if it has none, or if it does not run
+     * @param alive whether it runs and has described its log directories
+     * @param restarting whether it has left or returned a short time ago. It then neither gives nor gets anything
+     * @param drained whether it has to give away all its replicas, also if it is restarting or down
+     * @param dirs its log directories that work
+     */
+    public record Broker(
+            int id, @Nullable String rack, boolean alive, boolean restarting, boolean drained, List<LogDir> dirs) {}
+
+    /**
+     * A log directory.
+     *
+     * @param totalBytes the size of its volume; -1 if unknown, as with Apache Kafka before 3.3
+     * @param otherBytes the part of the volume that is neither free nor taken by the replicas of this directory
+     */
+    public record LogDir(String path, long totalBytes, long otherBytes) {}
+
+    /**
+     * A partition.
+     *
+     * @param replicas broker ids, the preferred leader first
+     * @param dirs the log directory of each replica, or an empty string if it is unknown
+     * @param bytes the size of one replica
+     * @param writeRate bytes per second
+     * @param movable false while it moves already, or while a move would make it less safe
+     */
+    public record Partition(
+            TopicPartition name,
+            List<Integer> replicas,
+            List<String> dirs,
+            long bytes,
+            long writeRate,
+            boolean movable) {}
+}
