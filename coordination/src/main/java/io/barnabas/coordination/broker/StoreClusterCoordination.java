@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.coordination.AclStore;
+import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ConfigStore;
@@ -198,6 +199,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned) {
         return new FeatureObstacles(store, features).find(assigned);
+    }
+
+    @Override
+    public BalancerStore balancerStore(int brokerId, Runnable onChange) {
+        return new StoreBalancerStore(store, configStore, brokerId, onChange);
     }
 
     @Override

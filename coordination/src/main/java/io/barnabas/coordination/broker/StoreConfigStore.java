@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,10 +130,16 @@ public final class StoreConfigStore implements ConfigStore {
     @Override
     public CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity, UnaryOperator<Map<String, String>> change) {
+        return alter(entity, change, List.of());
+    }
+
+    /** @param checks the change is written only if they hold */
+    CompletableFuture<Map<String, String>> alter(
+            ConfigEntity entity, UnaryOperator<Map<String, String>> change, List<Write> checks) {
         if (isGroup(entity)) {
-            return groups.enqueue(() -> alter(entity, change, null, MAX_ATTEMPTS));
+            return groups.enqueue(() -> alter(entity, change, checks, null, MAX_ATTEMPTS));
         }
-        return alter(entity, change, null, MAX_ATTEMPTS)
+        return alter(entity, change, checks, null, MAX_ATTEMPTS)
                 .thenCompose(after -> after.isEmpty()
                         ? unused.delete(entity).thenApply(nothing -> after)
                         : CompletableFuture.completedFuture(after));
@@ -142,6 +149,7 @@ public final class StoreConfigStore implements ConfigStore {
     private CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity,
             UnaryOperator<Map<String, String>> change,
+            List<Write> checks,
             @Nullable Map<String, String> unsure,
             int attempts) {
         return stored(entity, isTopic(entity)).thenCompose(stored -> {
@@ -151,10 +159,11 @@ public final class StoreConfigStore implements ConfigStore {
             }
             Map<String, String> after = change.apply(before);
             return writes(stored, after)
-                    .thenCompose(store::multi)
+                    .thenCompose(writes -> store.multi(
+                            Stream.concat(checks.stream(), writes.stream()).toList()))
                     .handle((results, thrown) -> thrown == null
                             ? CompletableFuture.completedFuture(after)
-                            : again(entity, change, after, attempts, thrown))
+                            : again(entity, change, checks, after, attempts, thrown))
                     .thenCompose(next -> next);
         });
     }
@@ -162,6 +171,7 @@ public final class StoreConfigStore implements ConfigStore {
     private CompletableFuture<Map<String, String>> again(
             ConfigEntity entity,
             UnaryOperator<Map<String, String>> change,
+            List<Write> checks,
             Map<String, String> after,
             int attempts,
             Throwable thrown) {
@@ -172,7 +182,7 @@ public final class StoreConfigStore implements ConfigStore {
         Map<String, String> unsure = code.isAmbiguous() ? after : null;
         CompletableFuture<Void> ready =
                 code == Code.NO_NODE ? createFolders(entity) : CompletableFuture.completedFuture(null);
-        return ready.thenCompose(nothing -> alter(entity, change, unsure, attempts - 1));
+        return ready.thenCompose(nothing -> alter(entity, change, checks, unsure, attempts - 1));
     }
 
     private CompletableFuture<List<Write>> writes(Stored stored, Map<String, String> after) {

@@ -120,7 +120,7 @@ final class StoreTopicAdmin implements TopicAdmin {
                                 + " racks. Set broker.rack on every broker or on none.",
                         topic.name());
             }
-            assignments = new ReplicaPlacer(cluster.candidates()).place(partitions, replicas, environment.random());
+            assignments = cluster.placer(replicas).place(partitions, replicas, environment.random());
         }
         TopicRules.throwIfColliding(topic.name(), cluster.topics());
         TopicRules.throwIfColliding(topic.name(), taken);
@@ -236,7 +236,7 @@ final class StoreTopicAdmin implements TopicAdmin {
                 partitions.put(have + i, ReplicaAssignment.of(byHand.get(i)));
             }
         } else {
-            new ReplicaPlacer(cluster.candidates())
+            cluster.placer(first.size())
                     .extend(have, added, first.size(), first.get(0))
                     .forEach((partition, replicas) -> partitions.put(partition, ReplicaAssignment.of(replicas)));
         }

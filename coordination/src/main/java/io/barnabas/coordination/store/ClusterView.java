@@ -1,6 +1,11 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.balancer.BalancerState;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.controller.ReplicaPlacer.Candidate;
+import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -21,15 +26,22 @@ import org.jspecify.annotations.Nullable;
  * @param liveBrokers brokers that are registered
  * @param topics names of existing topics
  * @param deleting names of topics marked for deletion
+ * @param drained the brokers that get no new replicas
  */
-public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topics, Set<String> deleting) {
+public record ClusterView(
+        List<BrokerRegistration> liveBrokers, Set<String> topics, Set<String> deleting, Set<Integer> drained) {
     public static CompletableFuture<ClusterView> read(MetadataStore store) {
         CompletableFuture<List<BrokerRegistration>> brokers = liveBrokers(store);
         CompletableFuture<List<String>> topics = store.children(TopicZNode.PARENT);
         CompletableFuture<List<String>> deleting = store.children(DeleteTopicsZNode.PARENT);
-        return Futures.all(List.of(brokers, topics, deleting))
-                .thenApply(nothing ->
-                        new ClusterView(brokers.join(), new HashSet<>(topics.join()), new HashSet<>(deleting.join())));
+        CompletableFuture<Set<Integer>> drained = Futures.optional(store.get(BalancerZNode.STATE))
+                .thenApply(found -> found.flatMap(node -> Unreadable.skip(() -> BalancerZNode.decode(node.data())))
+                        .orElse(BalancerState.INITIAL)
+                        .orders()
+                        .drained());
+        return Futures.all(List.of(brokers, topics, deleting, drained))
+                .thenApply(nothing -> new ClusterView(
+                        brokers.join(), new HashSet<>(topics.join()), new HashSet<>(deleting.join()), drained.join()));
     }
 
     /** The registered brokers with their epochs, without those that stop during the read or cannot be read. */
@@ -69,8 +81,28 @@ public record ClusterView(List<BrokerRegistration> liveBrokers, Set<String> topi
                 .thenApply(found -> found.flatMap(node -> decode(id, node)));
     }
 
+    /** The brokers that can get new replicas. */
     public Collection<Candidate> candidates() {
-        return liveBrokers.stream().map(b -> new Candidate(b.id(), b.rack())).toList();
+        return liveBrokers.stream()
+                .filter(b -> !drained.contains(b.id()))
+                .map(b -> new Candidate(b.id(), b.rack()))
+                .toList();
+    }
+
+    /**
+     * Places replicas on the candidates.
+     *
+     * @throws ApiException INVALID_REPLICATION_FACTOR if there are enough brokers only with the drained ones
+     */
+    public ReplicaPlacer placer(int replicationFactor) {
+        Collection<Candidate> candidates = candidates();
+        if (replicationFactor > candidates.size() && replicationFactor <= liveBrokers.size()) {
+            throw new ApiException(
+                    Errors.INVALID_REPLICATION_FACTOR,
+                    "Replication factor: " + replicationFactor + " larger than available brokers: " + candidates.size()
+                            + ". The drained brokers " + drained + " do not count: see kafka-balance.sh --undrain.");
+        }
+        return new ReplicaPlacer(candidates);
     }
 
     public List<Integer> liveBrokerIds() {

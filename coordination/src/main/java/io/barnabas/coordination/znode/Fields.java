@@ -38,6 +38,13 @@ final class Fields {
         return has(name) ? integer(name) : absent;
     }
 
+    boolean flag(String name) {
+        if (object.get(name) instanceof Boolean flag) {
+            return flag;
+        }
+        throw unreadable(name);
+    }
+
     String text(String name) {
         if (object.get(name) instanceof String text) {
             return text;

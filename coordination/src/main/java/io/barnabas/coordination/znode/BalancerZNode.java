@@ -1,0 +1,146 @@
+package io.barnabas.coordination.znode;
+
+import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Mode;
+import io.barnabas.balancer.BalancerState.Orders;
+import io.barnabas.balancer.BalancerState.Task;
+import io.barnabas.balancer.BalancerState.ThrottledReplica;
+import io.barnabas.balancer.Goal;
+import io.barnabas.balancer.Move;
+import io.barnabas.common.Json;
+import io.barnabas.common.TopicPartition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes under {@code /barnabas/balancer}. Apache's brokers do not use them. */
+public final class BalancerZNode {
+    private static final String PARENT = "/barnabas/balancer";
+
+    /** Folders to make sure of, parents first. */
+    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    /** Ephemeral: the broker that runs the balancer. */
+    public static final String LEADER = PARENT + "/leader";
+    /** A {@link BalancerState}. Every election raises its version, which fences earlier leaders. */
+    public static final String STATE = PARENT + "/state";
+
+    private static final int VERSION = 1;
+
+    private BalancerZNode() {}
+
+    public static byte[] encodeLeader(int brokerId) {
+        return Json.bytes(object("version", VERSION, "brokerid", brokerId));
+    }
+
+    public static int decodeLeader(byte @Nullable [] data) {
+        return Fields.of(LEADER, data).integer("brokerid");
+    }
+
+    public static byte[] encode(BalancerState state) {
+        Orders orders = state.orders();
+        Map<String, Object> json = object("version", VERSION, "mode", BalancerState.nameOf(orders.mode()));
+        json.put("paused", orders.paused());
+        json.put("task", BalancerState.nameOf(orders.task()));
+        json.put("throttle", orders.throttle());
+        json.put("drained", List.copyOf(orders.drained()));
+        json.put("moves", state.moves().stream().map(BalancerZNode::encode).toList());
+        json.put("throttled_brokers", List.copyOf(state.throttledBrokers()));
+        json.put("throttled_leaders", encode(state.throttledReplicas(), true));
+        json.put("throttled_followers", encode(state.throttledReplicas(), false));
+        return Json.bytes(json);
+    }
+
+    private static Map<String, Object> encode(Move move) {
+        Map<String, Object> json = encode(move.partition());
+        json.put("from", move.from());
+        json.put("to", move.to());
+        Map<String, String> copies = new LinkedHashMap<>();
+        move.copies().forEach((broker, dir) -> copies.put(broker.toString(), dir));
+        json.put("copies", copies);
+        json.put("bytes", move.replicaBytes());
+        json.put("write_rate", move.writeRate());
+        json.put("goal", BalancerState.nameOf(move.goal()));
+        json.put("reason", move.reason());
+        return json;
+    }
+
+    private static List<Map<String, Object>> encode(Set<ThrottledReplica> replicas, boolean leader) {
+        Map<TopicPartition, List<Integer>> brokers = new TreeMap<>();
+        replicas.stream().filter(replica -> replica.leader() == leader).forEach(replica -> brokers.computeIfAbsent(
+                        replica.partition(), partition -> new ArrayList<>())
+                .add(replica.broker()));
+        List<Map<String, Object>> list = new ArrayList<>();
+        brokers.forEach((partition, ids) -> {
+            Map<String, Object> json = encode(partition);
+            json.put("brokers", ids);
+            list.add(json);
+        });
+        return list;
+    }
+
+    private static Map<String, Object> encode(TopicPartition partition) {
+        return object("topic", partition.topic(), "partition", partition.partition());
+    }
+
+    private static Map<String, Object> object(String name, Object value, String secondName, Object secondValue) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put(name, value);
+        json.put(secondName, secondValue);
+        return json;
+    }
+
+    /** @throws IllegalArgumentException if the data is invalid, or of a newer version */
+    public static BalancerState decode(byte @Nullable [] data) {
+        Fields fields = Fields.of(STATE, data);
+        if (fields.integer("version") != VERSION) {
+            throw new IllegalArgumentException(STATE + " has the unknown version " + fields.integer("version"));
+        }
+        Orders orders = new Orders(
+                constant(fields, "mode", Mode.class),
+                fields.flag("paused"),
+                constant(fields, "task", Task.class),
+                fields.number("throttle"),
+                new TreeSet<>(fields.integers("drained")));
+        SortedSet<ThrottledReplica> replicas = new TreeSet<>();
+        for (boolean leader : List.of(true, false)) {
+            for (Fields each : fields.objects(leader ? "throttled_leaders" : "throttled_followers")) {
+                each.integers("brokers").forEach(id -> replicas.add(new ThrottledReplica(partition(each), id, leader)));
+            }
+        }
+        return new BalancerState(
+                orders,
+                fields.objects("moves").stream().map(BalancerZNode::move).toList(),
+                new TreeSet<>(fields.integers("throttled_brokers")),
+                replicas);
+    }
+
+    private static Move move(Fields fields) {
+        SortedMap<Integer, String> copies = new TreeMap<>();
+        fields.textMap("copies").forEach((broker, dir) -> copies.put(Integer.valueOf(broker), dir));
+        return new Move(
+                partition(fields),
+                fields.integers("from"),
+                fields.integers("to"),
+                copies,
+                fields.number("bytes"),
+                fields.number("write_rate"),
+                constant(fields, "goal", Goal.class),
+                fields.text("reason"));
+    }
+
+    private static TopicPartition partition(Fields fields) {
+        return new TopicPartition(fields.text("topic"), fields.integer("partition"));
+    }
+
+    private static <E extends Enum<E>> E constant(Fields fields, String name, Class<E> type) {
+        return BalancerState.named(type, fields.text(name))
+                .orElseThrow(() -> new IllegalArgumentException(STATE + ": unknown " + name + " " + fields.text(name)));
+    }
+}
