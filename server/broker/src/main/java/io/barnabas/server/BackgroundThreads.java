@@ -21,6 +21,7 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
     private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
+    private final ScheduledThreadPoolExecutor balancer = named("balancer");
     /** Two, so that one large group or slow expression does not hold up all others. */
     private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
 
@@ -44,6 +45,7 @@ final class BackgroundThreads {
                 transactionLoader,
                 conversions,
                 assignors,
+                balancer,
                 networkThreads);
     }
 
@@ -67,7 +69,8 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
-                assignors);
+                assignors,
+                balancer);
         all.forEach(ScheduledThreadPoolExecutor::shutdown);
         try {
             boolean done = true;

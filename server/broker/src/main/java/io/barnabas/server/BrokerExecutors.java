@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
  * @param conversions rewrites records for old consumers, and looks up host names: may take long
  * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
+ * @param balancer measures the cluster and plans moves: may compute for seconds
  * @param networkThreads runs a task on the current network thread, after the connections that are ready; otherwise on
  *     any network thread
  */
@@ -26,4 +27,5 @@ public record BrokerExecutors(
         ScheduledExecutorService transactionLoader,
         Executor conversions,
         Executor assignors,
+        ScheduledExecutorService balancer,
         Executor networkThreads) {}

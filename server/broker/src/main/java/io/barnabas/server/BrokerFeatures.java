@@ -5,6 +5,7 @@ import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.server.balancer.Balancer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -23,6 +24,7 @@ import io.barnabas.server.feature.ClusterFeatures;
 import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.handler.admin.BalancerHandlers;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.ListConfigResourcesHandler;
 import io.barnabas.server.handler.discovery.CoordinatorTopic;
@@ -34,6 +36,7 @@ import io.barnabas.server.handler.share.DeliveryRequests;
 import io.barnabas.server.handler.share.ShareAcknowledgeHandler;
 import io.barnabas.server.handler.share.ShareFetchHandler;
 import io.barnabas.server.handler.transaction.TransactionHandlers;
+import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
@@ -125,7 +128,8 @@ public final class BrokerFeatures {
                 createShareGroups(),
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
-                createTokens());
+                createTokens(),
+                createBalancer(endPoints));
     }
 
     private Feature createClusterFeatures() {
@@ -323,6 +327,28 @@ public final class BrokerFeatures {
                 services -> tokens.start(services::isController),
                 tokens.loaded(),
                 () -> {});
+    }
+
+    private Feature createBalancer(IntFunction<EndPoint> endPoints) {
+        BrokerClient brokers = new BrokerClient(id -> {
+            EndPoint endPoint = endPoints.apply(id);
+            return endPoint == null ? null : ports.links().open(id, endPoint, "balancer");
+        });
+        Balancer balancer = new Balancer(
+                brokerId,
+                config,
+                metadataCache,
+                brokers,
+                ports.coordination(),
+                ports.executors().balancer(),
+                ports.time(),
+                ports.metrics());
+        return new Feature(
+                "the balancer",
+                services -> BalancerHandlers.of(balancer),
+                services -> balancer.start(),
+                NOTHING_TO_LOAD,
+                balancer::close);
     }
 
     /** Creates the handlers of all features. Call once. */

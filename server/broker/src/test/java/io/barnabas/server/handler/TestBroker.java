@@ -196,7 +196,7 @@ public final class TestBroker implements AutoCloseable {
                 null,
                 new BrokerExecutors(
                         scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler,
-                        scheduler),
+                        scheduler, scheduler),
                 Time.SYSTEM,
                 Uuid::randomUuid,
                 null,

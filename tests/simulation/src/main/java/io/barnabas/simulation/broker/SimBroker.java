@@ -261,6 +261,7 @@ public final class SimBroker {
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
                 thread("group-assignor"),
+                thread("balancer"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
         return new BrokerPorts(

@@ -105,6 +105,25 @@ public final class BarnabasConfigs {
             MEDIUM,
             "Let users of the web console produce messages and change topics, groups and connectors, each with the"
                     + " permission that Kafka requires. Otherwise the console only reads.");
+    public static final ConfigKey<Long> BALANCER_INTERVAL_MS = int64(
+                    "barnabas.balancer.interval.ms",
+                    60_000L,
+                    LOW,
+                    "Milliseconds between the balancer's plans, in the mode on and while it moves replicas.")
+            .between(100, 86_400_000);
+    public static final ConfigKey<Long> BALANCER_RESTART_GRACE_MS = int64(
+                    "barnabas.balancer.restart.grace.ms",
+                    900_000L,
+                    LOW,
+                    "Milliseconds for which the balancer leaves a broker alone after it has stopped or restarted, and a"
+                            + " partition after an operator has cancelled its move.")
+            .between(0, 604_800_000);
+    public static final ConfigKey<Long> BALANCER_MIN_BYTES = int64(
+                    "barnabas.balancer.min.bytes",
+                    32L * 1024 * 1024,
+                    LOW,
+                    "The balancer does not even out the bytes of a broker or log directory that is closer to the mean than this.")
+            .atLeast(1);
 
     public static final ConfigDef DEF = ConfigDef.of(List.of(
             ALLOW_UNSIGNED_TOKENS,
@@ -121,7 +140,10 @@ public final class BarnabasConfigs {
             HTTP_PATH_PREFIX,
             CONNECT_URL,
             CLUSTER_NAME,
-            HTTP_ACTIONS));
+            HTTP_ACTIONS,
+            BALANCER_INTERVAL_MS,
+            BALANCER_RESTART_GRACE_MS,
+            BALANCER_MIN_BYTES));
 
     private BarnabasConfigs() {}
 }

@@ -87,6 +87,13 @@ public final class LogRetentionConfigs {
                     HIGH,
                     "Age at which a new segment is begun, milliseconds; counts before log.roll.hours.")
             .clusterWide();
+    public static final ConfigKey<Long> LOG_SEGMENT_DELETE_DELAY_MS = int64(
+                    "log.segment.delete.delay.ms",
+                    60_000L,
+                    HIGH,
+                    "A deleted file stays on disk this long under another name, milliseconds.")
+            .atLeast(0)
+            .clusterWide();
 
     static final List<ConfigKey<?>> KEYS = List.of(
             int64(
@@ -114,13 +121,7 @@ public final class LogRetentionConfigs {
             int32("log.segment.bytes", 1_073_741_824, HIGH, "Size at which a new segment is begun, bytes.")
                     .atLeast(14)
                     .clusterWide(),
-            int64(
-                            "log.segment.delete.delay.ms",
-                            60_000L,
-                            HIGH,
-                            "A deleted file stays on disk this long under another name, milliseconds.")
-                    .atLeast(0)
-                    .clusterWide());
+            LOG_SEGMENT_DELETE_DELAY_MS);
 
     private LogRetentionConfigs() {}
 }

@@ -1,0 +1,18 @@
+package io.barnabas.server.balancer;
+
+import io.barnabas.coordination.ConfigStore;
+import io.barnabas.server.config.KafkaConfig;
+
+/**
+ * What a broker gives the balancer, whether it is elected or not.
+ *
+ * @param config has the balancer's settings
+ */
+record BalancerParts(
+        int brokerId,
+        KafkaConfig config,
+        Loop loop,
+        ClusterCalls calls,
+        Restarts restarts,
+        ConfigStore configs,
+        BalancerMetrics metrics) {}

@@ -1,0 +1,144 @@
+package io.barnabas.server.balancer;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.balancer.Move;
+import io.barnabas.balancer.Plan;
+import io.barnabas.balancer.Snapshot;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts moves and loads into DescribeBalancer's terms. */
+final class Reports {
+    private static final int MAX_MOVES = 100_000;
+    /** For the reassignment and the election, also if nothing is copied. */
+    private static final long MS_PER_MOVE = 1_000;
+
+    private Reports() {}
+
+    /** A plan for an operator to look at. It keeps nothing of the survey, which is large. */
+    record Preview(List<Move> moves, List<String> notes, List<String> obstacles, List<BalancerBroker> brokers) {
+        static Preview of(Survey survey, Plan plan) {
+            return new Preview(
+                    plan.moves(),
+                    notesOf(survey, plan),
+                    survey.obstacles(),
+                    survey.snapshot().brokers().stream()
+                            .map(each -> broker(each, survey.logDirs().get(each.id()), plan))
+                            .toList());
+        }
+
+        DescribeBalancerResponseData addTo(DescribeBalancerResponseData status, int maxMoves) {
+            Map<Move, Long> left = new IdentityHashMap<>();
+            moves.forEach(move -> left.put(move, move.bytes()));
+            return status.setNotes(notes)
+                    .setWaiting(Stream.concat(status.waiting().stream(), obstacles.stream())
+                            .distinct()
+                            .toList())
+                    .setBrokers(brokers)
+                    .setPlanned(moves.stream()
+                            .limit(Math.max(0, Math.min(maxMoves, MAX_MOVES)))
+                            .map(move -> move(move, 0, status.throttle()))
+                            .toList())
+                    .setPlannedMoves(moves.size())
+                    .setPlannedBytes(moves.stream().mapToLong(Move::bytes).sum())
+                    .setPlannedMs(expectedMs(left, status.throttle()));
+        }
+    }
+
+    static List<String> notesOf(Survey survey, Plan plan) {
+        return Stream.concat(survey.notes().stream(), plan.notes().stream()).toList();
+    }
+
+    /** Adds the running and the remaining moves to a status that has its throttle. */
+    static DescribeBalancerResponseData addProgress(
+            DescribeBalancerResponseData status, MoveRunner runner, long nowMs) {
+        Map<Move, Long> left = new IdentityHashMap<>();
+        runner.queued().forEach(move -> left.put(move, move.bytes()));
+        for (RunningMove run : runner.runningMoves()) {
+            left.put(run.move, run.move.bytes() - run.copiedBytes());
+            status.running()
+                    .add(move(run.move, run.copiedBytes(), status.throttle()).setStalledMs(run.stalledMs(nowMs)));
+        }
+        return status.setRemainingMoves(left.size())
+                .setRemainingBytes(
+                        left.values().stream().mapToLong(Long::longValue).sum())
+                .setRemainingMs(expectedMs(left, status.throttle()));
+    }
+
+    private static BalancerMove move(Move move, long copiedBytes, long throttle) {
+        return new BalancerMove()
+                .setTopic(move.partition().topic())
+                .setPartition(move.partition().partition())
+                .setFrom(move.from())
+                .setTo(move.to())
+                .setLogDirs(move.to().stream()
+                        .map(id -> move.copies().getOrDefault(id, ""))
+                        .toList())
+                .setReason(move.reason())
+                .setBytes(move.bytes())
+                .setCopiedBytes(copiedBytes)
+                .setExpectedMs(expectedMs(Map.of(move, move.bytes() - copiedBytes), throttle));
+    }
+
+    /** The time of the broker that has most to send, to fetch or to copy between its directories: each has its own throttle. */
+    private static long expectedMs(Map<Move, Long> bytesLeft, long throttle) {
+        Map<Integer, Long> sent = new HashMap<>();
+        Map<Integer, Long> fetched = new HashMap<>();
+        Map<Integer, Long> local = new HashMap<>();
+        bytesLeft.forEach((move, bytes) -> move.copies().keySet().forEach(broker -> {
+            long share = bytes / move.copies().size();
+            if (move.from().contains(broker)) {
+                local.merge(broker, share, Long::sum);
+            } else {
+                fetched.merge(broker, share, Long::sum);
+                sent.merge(move.from().get(0), share, Long::sum);
+            }
+        }));
+        long most = Stream.of(sent, fetched, local)
+                .flatMap(byBroker -> byBroker.values().stream())
+                .reduce(0L, Math::max);
+        return bytesLeft.isEmpty() ? 0 : MS_PER_MOVE + (long) (1000.0 * most / throttle);
+    }
+
+    private static BalancerBroker broker(Snapshot.Broker broker, @Nullable LogDirs measured, Plan plan) {
+        Plan.Load after = requireNonNull(plan.after().get(broker.id()));
+        BalancerBroker report = new BalancerBroker()
+                .setBrokerId(broker.id())
+                .setRack(broker.rack())
+                .setState(broker.restarting() ? "restarting" : broker.alive() ? "up" : "down")
+                .setNow(load(requireNonNull(plan.before().get(broker.id()))))
+                .setAfter(load(after));
+        if (measured != null) {
+            measured.dirs().forEach((path, dir) -> report.logDirs()
+                    .add(new BalancerLogDir()
+                            .setPath(path)
+                            .setTotalBytes(dir.totalBytes())
+                            .setUsableBytes(dir.usableBytes())
+                            .setBytes(dir.logBytes())
+                            .setBytesAfter(after.bytesByDir().getOrDefault(path, 0L))));
+            report.now()
+                    .setBytes(report.logDirs().stream()
+                            .mapToLong(BalancerLogDir::bytes)
+                            .sum());
+        }
+        return report;
+    }
+
+    private static BalancerLoad load(Plan.Load load) {
+        return new BalancerLoad()
+                .setBytes(load.bytes())
+                .setReplicas(load.replicas())
+                .setLeaders(load.leaders())
+                .setWriteRate(load.writeRate());
+    }
+}

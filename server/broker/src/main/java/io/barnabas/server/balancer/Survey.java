@@ -1,0 +1,193 @@
+package io.barnabas.server.balancer;
+
+import io.barnabas.balancer.Move;
+import io.barnabas.balancer.Snapshot;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.ReplicaAssignment;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One measurement of the cluster, as a {@link Snapshot} and as sentences about what the planner has to leave alone. */
+final class Survey {
+    private static final long MINUTE_MS = 60_000;
+
+    private final MetadataImage image;
+    private final Map<TopicPartition, ReplicaAssignment> reassignments;
+    private final Map<Integer, LogDirs> logDirs;
+    private final Set<Integer> drained;
+    private final Set<Integer> brokerIds = new TreeSet<>();
+    private final List<Snapshot.Broker> brokers = new ArrayList<>();
+    private final List<Snapshot.Partition> partitions = new ArrayList<>();
+    private final Map<Integer, Integer> operatorsCopies = new HashMap<>();
+    private final Map<Hold, Integer> held = new EnumMap<>(Hold.class);
+    private final List<String> obstacles = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /** Why a partition cannot move for now. */
+    private enum Hold {
+        OPERATOR("Partitions that an operator moves are left alone: "),
+        OUT_OF_SYNC("Partitions with replicas that are not in sync are left alone: "),
+        AVOIDED("Partitions whose move was cancelled or refused are left alone for a while: ");
+
+        final String sentence;
+
+        Hold(String sentence) {
+            this.sentence = sentence;
+        }
+    }
+
+    /** What the balancer knows without asking other brokers. */
+    interface Own {
+        /** Its running move of a partition. */
+        @Nullable
+        Move running(TopicPartition partition);
+
+        boolean avoids(TopicPartition partition);
+    }
+
+    private Survey(
+            MetadataImage image,
+            Map<TopicPartition, ReplicaAssignment> reassignments,
+            Map<Integer, LogDirs> logDirs,
+            Set<Integer> drained) {
+        this.image = image;
+        this.reassignments = reassignments;
+        this.logDirs = logDirs;
+        this.drained = drained;
+    }
+
+    /** Uses the write rates that were measured last. Fails if the controller does not answer. */
+    static CompletableFuture<Survey> take(
+            ClusterCalls calls, Restarts restarts, WriteRates rates, Own own, Set<Integer> drained) {
+        return calls.logDirs(calls.metadata().brokers().keySet(), null)
+                .thenCompose(logDirs -> calls.reassignments().thenApply(reassignments -> {
+                    Survey survey = new Survey(calls.metadata(), reassignments, logDirs, drained);
+                    survey.image.forEachTopic(topic -> topic.partitions()
+                            .forEach(each -> survey.add(
+                                    new TopicPartition(topic.name(), each.partitionIndex()), each, rates, own)));
+                    survey.finish(restarts, rates);
+                    return survey;
+                }));
+    }
+
+    /**
+     * Whether a move would not have to compete with a recovery. A replica on a drained broker need not be in sync: its disk may have
+     * failed. The planner leaves out the partitions with other replicas that are down.
+     */
+    static boolean isHealthy(PartitionImage partition, Set<Integer> live, Set<Integer> drained) {
+        return live.contains(partition.leader())
+                && partition.replicas().stream()
+                        .allMatch(id -> partition.isr().contains(id) || drained.contains(id) || !live.contains(id));
+    }
+
+    private void add(TopicPartition name, PartitionImage partition, WriteRates rates, Own own) {
+        ReplicaAssignment reassignment = reassignments.get(name);
+        Move move = own.running(name);
+        List<Integer> replicas =
+                reassignment != null ? reassignment.targetReplicas() : move != null ? move.to() : partition.replicas();
+        long bytes = 0;
+        boolean moving = reassignment != null;
+        for (Integer id : partition.replicas()) {
+            LogDirs dirs = logDirs.get(id);
+            bytes = Math.max(bytes, dirs == null ? 0 : dirs.bytes(name));
+            moving |= dirs != null && dirs.futures().containsKey(name);
+        }
+        List<String> dirs = new ArrayList<>(replicas.size());
+        for (Integer id : replicas) {
+            String found = logDirs.containsKey(id) ? logDirs.get(id).destination(name) : "";
+            dirs.add(move == null ? found : move.copies().getOrDefault(id, found));
+        }
+        if (move == null && reassignment != null) {
+            reassignment.addingReplicas().forEach(id -> operatorsCopies.merge(id, 1, Integer::sum));
+        }
+        boolean movable = move == null && isMovable(partition, moving, own.avoids(name));
+        brokerIds.addAll(replicas);
+        partitions.add(new Snapshot.Partition(name, replicas, dirs, bytes, rates.of(name, bytes), movable));
+    }
+
+    private boolean isMovable(PartitionImage partition, boolean moving, boolean avoided) {
+        Set<Integer> live = image.brokers().keySet();
+        if (!moving && !live.contains(partition.leader())) {
+            // Time alone does not help it.
+            return false;
+        }
+        Hold hold = moving
+                ? Hold.OPERATOR
+                : !isHealthy(partition, live, drained) ? Hold.OUT_OF_SYNC : avoided ? Hold.AVOIDED : null;
+        if (hold != null) {
+            held.merge(hold, 1, Integer::sum);
+        }
+        return hold == null;
+    }
+
+    private void finish(Restarts restarts, WriteRates rates) {
+        brokerIds.addAll(image.brokers().keySet());
+        brokerIds.addAll(drained);
+        brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id)));
+        held.forEach((hold, count) -> obstacles.add(hold.sentence + count + "."));
+        if (rates.isBlind() && !partitions.isEmpty()) {
+            notes.add(
+                    "No write rates are known. With an authorizer, the brokers' principal needs Describe on the topics.");
+        }
+    }
+
+    private void addBroker(int id, long graceMs) {
+        BrokerRegistration registration = image.brokers().get(id);
+        LogDirs described = registration == null ? null : logDirs.get(id);
+        boolean silent = registration != null && described == null;
+        if (silent) {
+            obstacles.add("Broker " + id + " does not answer.");
+        } else if (graceMs > 0 && !drained.contains(id)) {
+            obstacles.add("Broker " + id + (registration == null ? " has stopped" : " has restarted")
+                    + ", and is left alone for another " + (graceMs + MINUTE_MS - 1) / MINUTE_MS + " min.");
+        } else if (registration == null && !drained.contains(id)) {
+            notes.add("Broker " + id + " is down. Its partitions stay as they are until it returns or is drained.");
+        }
+        List<Snapshot.LogDir> dirs = new ArrayList<>();
+        if (described != null) {
+            described
+                    .dirs()
+                    .forEach((path, dir) -> dirs.add(new Snapshot.LogDir(
+                            path,
+                            dir.totalBytes(),
+                            Math.max(0, dir.totalBytes() - dir.usableBytes() - dir.logBytes()))));
+        }
+        String rack = registration == null ? null : registration.rack().orElse(null);
+        brokers.add(
+                new Snapshot.Broker(id, rack, described != null, silent || graceMs > 0, drained.contains(id), dirs));
+    }
+
+    Snapshot snapshot() {
+        return new Snapshot(brokers, partitions);
+    }
+
+    /** By broker; without those that have not answered. */
+    Map<Integer, LogDirs> logDirs() {
+        return logDirs;
+    }
+
+    /** The number of replicas that an operator's reassignments copy to each broker. */
+    Map<Integer, Integer> operatorsCopies() {
+        return operatorsCopies;
+    }
+
+    /** Sentences about what limits the plan and passes with time. */
+    List<String> obstacles() {
+        return obstacles;
+    }
+
+    /** Sentences about what limits the plan and needs an operator. */
+    List<String> notes() {
+        return notes;
+    }
+}
