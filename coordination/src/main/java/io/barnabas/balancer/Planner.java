@@ -3,6 +3,7 @@ package io.barnabas.balancer;
 import io.barnabas.balancer.Placement.Disk;
 import io.barnabas.balancer.Placement.Host;
 import io.barnabas.balancer.Placement.Part;
+import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ public final class Planner {
         }
         Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
         repairs.drain();
-        return repairs.drainObstacles().findFirst();
+        return repairs.drainObstacles(TopicPartition::toString).findFirst();
     }
 
     private Plan plan() {
@@ -133,7 +134,8 @@ public final class Planner {
         Stream<String> kept = placement.hosts.stream()
                 .filter(host -> host.broker.drained() && !host.parts.isEmpty())
                 .map(host -> "The drained " + host + " keeps " + host.parts.size() + " of its replicas.");
-        return Stream.concat(kept, new Repairs(placement, Volumes.MAX_FILL).drainObstacles());
+        // The console shows notes to users who may not see every topic.
+        return Stream.concat(kept, new Repairs(placement, Volumes.MAX_FILL).drainObstacles(name -> "A partition"));
     }
 
     private Leveller<Host> bytes() {

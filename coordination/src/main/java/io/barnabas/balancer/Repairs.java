@@ -3,11 +3,13 @@ package io.barnabas.balancer;
 import io.barnabas.balancer.Placement.Disk;
 import io.barnabas.balancer.Placement.Host;
 import io.barnabas.balancer.Placement.Part;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ReplicaPlacer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,12 +68,17 @@ final class Repairs {
         return changed;
     }
 
-    /** A sentence for each drained broker that keeps replicas although they could move. */
-    Stream<String> drainObstacles() {
+    /**
+     * A sentence for each drained broker that keeps replicas although they could move.
+     *
+     * @param subject names the partition
+     */
+    Stream<String> drainObstacles(Function<TopicPartition, String> subject) {
         return placement.hosts.stream().filter(host -> host.broker.drained()).flatMap(host -> host.parts.stream()
                 .filter(Repairs::mayDrain)
                 .limit(1)
-                .map(part -> part.origin.name() + " cannot leave " + host + ": " + obstacle(part, host) + "."));
+                .map(part -> subject.apply(part.origin.name()) + " cannot leave " + host + ": " + obstacle(part, host)
+                        + "."));
     }
 
     private String obstacle(Part part, Host from) {

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Says how full the planner may make a volume, and relieves those that are fuller. It acts above 80 % and stops at 75 %. If even the
- * emptiest volume is about that full, both limits rise with it: moving data cannot help then, and must not block the other goals.
+ * Says how full the planner may make a volume, and relieves those that are fuller. It acts above 80 % and stops at 75 %. If the
+ * whole cluster is about that full, both limits rise with it: moving data cannot help then, and must not block the other goals.
  */
 public final class Volumes {
     /** No copy may fill a volume further than this share, not even for a drain. */
@@ -19,7 +19,7 @@ public final class Volumes {
 
     private static final double MIN_CEILING = 0.75;
     private static final double MAX_CEILING = 0.90;
-    private static final double ABOVE_EMPTIEST = 0.02;
+    private static final double ABOVE_CLUSTER = 0.02;
     private static final double TRIGGER_ABOVE_CEILING = 0.05;
 
     private final Placement placement;
@@ -29,8 +29,13 @@ public final class Volumes {
     Volumes(Placement placement) {
         this.placement = placement;
         this.steady = placement.steadyHosts();
-        double emptiest = disks().mapToDouble(Disk::fill).min().orElse(0);
-        this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, emptiest + ABOVE_EMPTIEST));
+        // No step changes this share. Limits that moved with the plan would let the goals undo each other.
+        double used = disks().mapToDouble(disk -> (double) disk.dir.otherBytes() + disk.bytes)
+                .sum();
+        double total = disks().mapToDouble(
+                        disk -> disk.dir.totalBytes() > 0 ? (double) disk.dir.totalBytes() : Double.POSITIVE_INFINITY)
+                .sum();
+        this.ceiling = Math.max(MIN_CEILING, Math.min(MAX_CEILING, used / Math.max(1, total) + ABOVE_CLUSTER));
     }
 
     /** The share of a volume up to which it takes replicas to even out the load. */

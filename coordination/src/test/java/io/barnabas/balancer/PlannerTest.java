@@ -1,0 +1,193 @@
+package io.barnabas.balancer;
+
+import static io.barnabas.balancer.TestCluster.MB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.balancer.Plan.Load;
+import io.barnabas.balancer.Snapshot.LogDir;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PlannerTest {
+    private final TestCluster cluster = new TestCluster();
+
+    @Test
+    void shouldFillANewBrokerWithFewBytes() {
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            TestCluster grown = new TestCluster().brokers("a", "b", "c", "a");
+            for (int i = 0; i < 60; i++) {
+                grown.add(1, (1 + random.nextInt(50)) * MB, 0, 1 + i % 3, 1 + (i + 1) % 3);
+            }
+
+            Plan plan = grown.plan();
+
+            double mean = plan.after().values().stream()
+                    .mapToLong(Load::bytes)
+                    .average()
+                    .orElseThrow();
+            plan.after().values().forEach(load -> assertEquals(mean, (double) load.bytes(), 0.06 * mean));
+            plan.after().values().forEach(load -> assertEquals(30, load.replicas(), 3));
+            assertTrue(copied(plan) <= 1.1 * mean, "seed " + seed);
+        }
+    }
+
+    @Test
+    void shouldActAtTenPercentAndStopAtFive() {
+        cluster.brokers("a", "a").add(109, MB, 0, 1).add(91, MB, 0, 2);
+        assertEquals(List.of(), cluster.plan().moves());
+        assertEquals(List.of(105L, 95L), megabytes(Planner.plan(cluster.snapshot(), TestCluster.options(true))));
+
+        cluster.add(10, MB, 0, 1);
+
+        Plan plan = cluster.plan();
+        assertEquals(List.of(110L, 100L), megabytes(plan));
+        assertEquals(
+                "broker 1 has 13 % more bytes than the mean",
+                plan.moves().get(0).reason());
+    }
+
+    @Test
+    void shouldIgnoreSmallDifferences() {
+        cluster.brokers("a", "a").add(10, 100_000, 1_000, 1).add(10, 1_000, 0, 2);
+
+        assertEquals(List.of(), cluster.plan().moves());
+    }
+
+    @Test
+    void shouldEvenOutWritesWithLeaderChangesAlone() {
+        cluster.brokers("a", "b").add(10, MB, MB, 1, 2).add(10, MB, 0, 2, 1);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(5, plan.moves().size());
+        assertEquals(0, copied(plan));
+        plan.moves().forEach(move -> assertEquals(List.of(2, 1), move.to()));
+        assertEquals(5 * MB, plan.after().get(2).writeRate());
+    }
+
+    @Test
+    void shouldEvenOutTheCountsOfEmptyPartitions() {
+        cluster.brokers("a", "a").add(1, 100 * MB, 0, 1).add(1, 100 * MB, 0, 2).add(50, 0, 0, 1);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(0, copied(plan));
+        assertEquals(25, plan.after().get(2).replicas());
+    }
+
+    @Test
+    void shouldBalanceWithinARackIfNoReplicaMayLeaveIt() {
+        cluster.brokers("a", "b", "c", "a").add(100, MB, 0, 1, 2, 3);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(List.of(51L, 100L, 100L, 49L), megabytes(plan));
+        assertTrue(
+                plan.notes().get(1).contains("broker 2 has 33 % more bytes"),
+                plan.notes().toString());
+    }
+
+    @Test
+    void shouldSpreadReplicasOverRacks() {
+        cluster.brokers("a", "a", "b").add(1, 0, 0, 1, 2);
+
+        assertEquals(List.of(3, 2), cluster.plan().moves().get(0).to());
+
+        cluster.brokers((String) null);
+        assertEquals(List.of(), cluster.plan().moves());
+    }
+
+    @Test
+    void shouldEvenOutTheDirectoriesOfABroker() {
+        cluster.brokers("a")
+                .dirs(1, new LogDir("/a", -1, 0), new LogDir("/b", -1, 0))
+                .add(10, 10 * MB, 0, 1);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(Map.of("/a", 50 * MB, "/b", 50 * MB), plan.after().get(1).bytesByDir());
+        assertEquals(List.of(1), plan.moves().get(0).betweenDirs());
+    }
+
+    @Test
+    void shouldRelieveAFullVolumeAndNotFillItAgain() {
+        cluster.brokers("a", "a")
+                .dirs(1, new LogDir("/a", 200 * MB, 70 * MB))
+                .add(100, MB, 0, 1)
+                .add(100, MB, 0, 2);
+
+        Plan plan = cluster.plan();
+
+        assertEquals(List.of(80L, 120L), megabytes(plan));
+        assertEquals(
+                "the volume of /a on broker 1 is 85 % full", plan.moves().get(0).reason());
+    }
+
+    @Test
+    void shouldBalanceBrokersThatShareANearlyFullVolume() {
+        LogDir shared = new LogDir("/a", 100_000 * MB, 85_000 * MB);
+        cluster.brokers("a", "a").dirs(1, shared).dirs(2, shared).add(10, 10 * MB, 0, 1);
+
+        assertEquals(List.of(50L, 50L), megabytes(cluster.plan()));
+    }
+
+    @Test
+    void shouldGoOnWithoutARestartingBroker() {
+        cluster.brokers("a", "a", "a")
+                .state(2, true, true, false)
+                .add(90, MB, 0, 1)
+                .add(60, MB, 0, 2);
+
+        assertEquals(List.of(50L, 60L, 40L), megabytes(cluster.plan()));
+    }
+
+    @Test
+    void shouldDrainABrokerThatIsDown() {
+        cluster.brokers("a", "b", "a", "c").state(2, false, false, true).add(1, MB, 0, 1, 2);
+
+        assertEquals(List.of(1, 4), cluster.plan().moves().get(0).to());
+    }
+
+    @Test
+    void shouldOnlyDrainIfAskedTo() {
+        cluster.brokers("a", "a", "a").drain(3).add(10, 10 * MB, 0, 1).add(2, MB, 0, 3);
+
+        Plan plan = Planner.plan(cluster.snapshot(), new Planner.Options(Set.of(Goal.DRAIN), MB, false));
+
+        assertEquals(List.of(100L, 2L, 0L), megabytes(plan));
+    }
+
+    @Test
+    void shouldSayWhyABrokerCannotBeDrained() {
+        assertEquals(
+                Optional.of("No broker would be left."),
+                whyNot(new TestCluster().brokers("a").drain(1)));
+        assertEquals(
+                Optional.of("t-0 cannot leave broker 2: it has 2 replicas, and 1 of the brokers can take one."),
+                whyNot(new TestCluster().brokers("a", "a").drain(2).add(1, MB, 0, 1, 2)));
+        cluster.brokers("a", "b", "a").drain(2).add(1, MB, 0, 1, 2);
+        assertTrue(whyNot(cluster).orElseThrow().contains("it would be in fewer racks"));
+        cluster.brokers("b").dirs(4, new LogDir("/a", 100 * MB, 95 * MB));
+        assertTrue(whyNot(cluster).orElseThrow().contains("no volume that it may go to has room"));
+        cluster.brokers("b").state(5, true, true, false);
+        assertEquals(Optional.empty(), whyNot(cluster));
+    }
+
+    private static Optional<String> whyNot(TestCluster cluster) {
+        return Planner.whyUndrainable(cluster.snapshot());
+    }
+
+    private static long copied(Plan plan) {
+        return plan.moves().stream().mapToLong(Move::bytes).sum();
+    }
+
+    private static List<Long> megabytes(Plan plan) {
+        return plan.after().values().stream().map(load -> load.bytes() / MB).toList();
+    }
+}

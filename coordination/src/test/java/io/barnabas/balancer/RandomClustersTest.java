@@ -1,0 +1,157 @@
+package io.barnabas.balancer;
+
+import static io.barnabas.balancer.TestCluster.MB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.balancer.Snapshot.Broker;
+import io.barnabas.balancer.Snapshot.LogDir;
+import io.barnabas.balancer.Snapshot.Partition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The rules that every plan keeps, on clusters with all kinds of trouble. {@code -Dclusters=N} tries more. */
+class RandomClustersTest {
+    private static final int CLUSTERS = Integer.getInteger("clusters", 1_000);
+
+    @Test
+    void shouldMakeValidPlansAfterWhichNothingIsLeftToDo() {
+        Map<Goal, Integer> goals = new EnumMap<>(Goal.class);
+        for (int seed = 0; seed < CLUSTERS; seed++) {
+            try {
+                check(new Random(seed)).moves().forEach(move -> goals.merge(move.goal(), 1, Integer::sum));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e, e);
+            }
+        }
+        assertEquals(EnumSet.allOf(Goal.class), goals.keySet());
+    }
+
+    private static Plan check(Random random) {
+        TestCluster cluster = randomCluster(random);
+        Planner.Options options = TestCluster.options(random.nextInt(4) == 0);
+        Snapshot before = cluster.snapshot();
+        Plan plan = Planner.plan(before, options);
+
+        assertEquals(plan, Planner.plan(shuffled(before, random), options));
+        assertEquals(
+                plan.moves().size(),
+                plan.moves().stream().map(Move::partition).distinct().count());
+        plan.moves().forEach(move -> checkMove(cluster, move));
+        cluster.apply(plan);
+        checkDirs(cluster, plan);
+        assertEquals(List.of(), Planner.plan(cluster.snapshot(), options).moves());
+        assertEquals(List.of(), cluster.plan().moves());
+        return plan;
+    }
+
+    private static void checkMove(TestCluster cluster, Move move) {
+        Partition partition = cluster.partitions.get(move.partition());
+        String what = move.toString();
+        assertTrue(partition.movable(), what);
+        assertEquals(partition.replicas(), move.from(), what);
+        assertEquals(move.from().size(), Set.copyOf(move.to()).size(), what);
+        assertEquals(move.from().size(), move.to().size(), what);
+        assertTrue(racks(cluster, move.to()) >= racks(cluster, move.from()), what);
+        assertTrue(move.copies().keySet().containsAll(move.added()), what);
+        assertFalse(move.reason().isBlank(), what);
+        move.to().forEach(id -> assertTrue(cluster.brokers.get(id).alive(), what));
+        move.copies().forEach((id, dir) -> {
+            Broker target = cluster.brokers.get(id);
+            assertFalse(target.drained() || target.restarting(), what);
+            assertTrue(target.dirs().stream().anyMatch(each -> each.path().equals(dir)), what);
+        });
+        for (int id : move.from()) {
+            Broker broker = cluster.brokers.get(id);
+            if (broker.restarting() && !broker.drained()) {
+                assertEquals(move.from().indexOf(id), move.to().indexOf(id), what);
+            }
+        }
+    }
+
+    /** The loads are right, and no directory that grows is filled too far. */
+    private static void checkDirs(TestCluster cluster, Plan plan) {
+        for (Broker broker : cluster.brokers.values()) {
+            for (LogDir dir : broker.dirs()) {
+                long bytes = cluster.bytes(broker.id(), dir.path());
+                assertEquals(bytes, plan.after().get(broker.id()).bytesByDir().get(dir.path()));
+                if (dir.totalBytes() > 0
+                        && bytes > plan.before().get(broker.id()).bytesByDir().get(dir.path())) {
+                    assertTrue(dir.otherBytes() + bytes <= 0.95 * dir.totalBytes(), broker.toString());
+                }
+            }
+        }
+    }
+
+    private static long racks(TestCluster cluster, List<Integer> replicas) {
+        return replicas.stream()
+                .map(cluster.brokers::get)
+                .filter(Broker::alive)
+                .map(Broker::rack)
+                .distinct()
+                .count();
+    }
+
+    private static Snapshot shuffled(Snapshot snapshot, Random random) {
+        Snapshot copy = new Snapshot(new ArrayList<>(snapshot.brokers()), new ArrayList<>(snapshot.partitions()));
+        Collections.shuffle(copy.brokers(), random);
+        Collections.shuffle(copy.partitions(), random);
+        return copy;
+    }
+
+    private static TestCluster randomCluster(Random random) {
+        TestCluster cluster = new TestCluster();
+        int brokers = 1 + random.nextInt(12);
+        int racks = random.nextInt(5);
+        for (int id = 1; id <= brokers; id++) {
+            cluster.brokers(racks == 0 || random.nextInt(40) == 0 ? null : "rack" + random.nextInt(racks));
+            cluster.dirs(
+                    id,
+                    Stream.of("/a", "/b", "/c")
+                            .limit(random.nextBoolean() ? 1 : 1 + random.nextInt(3))
+                            .map(path -> new LogDir(path, -1, 0))
+                            .toArray(LogDir[]::new));
+        }
+        addPartitions(cluster, random);
+        boolean tight = random.nextInt(3) == 0;
+        for (int id = 1; id <= brokers; id++) {
+            List<LogDir> dirs = new ArrayList<>();
+            for (LogDir dir : cluster.brokers.get(id).dirs()) {
+                long other = random.nextInt(500) * MB;
+                double fill = tight ? 0.55 + 0.44 * random.nextDouble() : 0.01 + 0.9 * random.nextDouble();
+                long total = (long) ((other + cluster.bytes(id, dir.path())) / fill) + MB;
+                dirs.add(random.nextInt(30) == 0 ? dir : new LogDir(dir.path(), total, other));
+            }
+            cluster.dirs(id, dirs.toArray(LogDir[]::new));
+            cluster.state(id, random.nextInt(20) > 0, random.nextInt(20) == 0, random.nextInt(12) == 0);
+        }
+        return cluster;
+    }
+
+    /** Some brokers are new and empty. Sizes and rates are even in some clusters, and span several magnitudes in others. */
+    private static void addPartitions(TestCluster cluster, Random random) {
+        List<Integer> used = new ArrayList<>(cluster.brokers.keySet());
+        used.removeIf(id -> id > 1 && random.nextInt(5) == 0);
+        double skew = 1 + 8 * random.nextDouble();
+        for (int left = random.nextInt(300); left > 0; left--) {
+            Collections.shuffle(used, random);
+            List<Integer> replicas = List.copyOf(used.subList(0, Math.min(used.size(), 1 + random.nextInt(3))));
+            List<String> dirs = replicas.stream()
+                    .map(id -> cluster.brokers.get(id).dirs())
+                    .map(all -> all.get(random.nextInt(all.size())).path())
+                    .toList();
+            long bytes = random.nextInt(6) == 0 ? 0 : (long) (Math.pow(random.nextDouble(), skew) * 200 * MB);
+            long rate = random.nextBoolean() ? 0 : (long) (Math.pow(random.nextDouble(), skew) * MB);
+            cluster.add(replicas, dirs, bytes, rate, random.nextInt(25) > 0);
+        }
+    }
+}

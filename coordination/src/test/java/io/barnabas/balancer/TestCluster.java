@@ -1,0 +1,95 @@
+package io.barnabas.balancer;
+
+import io.barnabas.balancer.Snapshot.Broker;
+import io.barnabas.balancer.Snapshot.LogDir;
+import io.barnabas.balancer.Snapshot.Partition;
+import io.barnabas.common.TopicPartition;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Builds snapshots, and applies moves to them without the planner's code. */
+final class TestCluster {
+    static final long MB = 1_000_000;
+
+    final Map<Integer, Broker> brokers = new TreeMap<>();
+    final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
+
+    /** Adds brokers with the next ids, from 1 on. Each has one log directory on a large volume. */
+    TestCluster brokers(String... racks) {
+        for (String rack : racks) {
+            put(new Broker(brokers.size() + 1, rack, true, false, false, List.of(new LogDir("/a", 1_000_000 * MB, 0))));
+        }
+        return this;
+    }
+
+    TestCluster put(Broker broker) {
+        brokers.put(broker.id(), broker);
+        return this;
+    }
+
+    TestCluster dirs(int id, LogDir... dirs) {
+        Broker old = brokers.get(id);
+        return put(new Broker(id, old.rack(), old.alive(), old.restarting(), old.drained(), List.of(dirs)));
+    }
+
+    TestCluster state(int id, boolean alive, boolean restarting, boolean drained) {
+        Broker old = brokers.get(id);
+        return put(
+                new Broker(id, alive ? old.rack() : null, alive, restarting, drained, alive ? old.dirs() : List.of()));
+    }
+
+    TestCluster drain(int id) {
+        return state(id, true, false, true);
+    }
+
+    /** Adds equal partitions, in the directory /a. */
+    TestCluster add(int count, long bytes, long writeRate, Integer... replicas) {
+        for (int i = 0; i < count; i++) {
+            add(List.of(replicas), Collections.nCopies(replicas.length, "/a"), bytes, writeRate, true);
+        }
+        return this;
+    }
+
+    void add(List<Integer> replicas, List<String> dirs, long bytes, long writeRate, boolean movable) {
+        TopicPartition name = new TopicPartition("t", partitions.size());
+        partitions.put(name, new Partition(name, replicas, dirs, bytes, writeRate, movable));
+    }
+
+    Snapshot snapshot() {
+        return new Snapshot(List.copyOf(brokers.values()), List.copyOf(partitions.values()));
+    }
+
+    static Planner.Options options(boolean begun) {
+        return new Planner.Options(EnumSet.allOf(Goal.class), MB, begun);
+    }
+
+    Plan plan() {
+        return Planner.plan(snapshot(), options(false));
+    }
+
+    void apply(Plan plan) {
+        for (Move move : plan.moves()) {
+            Partition old = partitions.get(move.partition());
+            List<String> dirs = move.to().stream()
+                    .map(id -> move.copies().containsKey(id)
+                            ? move.copies().get(id)
+                            : old.dirs().get(old.replicas().indexOf(id)))
+                    .toList();
+            partitions.put(
+                    old.name(),
+                    new Partition(old.name(), move.to(), dirs, old.bytes(), old.writeRate(), old.movable()));
+        }
+    }
+
+    long bytes(int id, String dir) {
+        return partitions.values().stream()
+                .filter(each -> each.replicas().contains(id)
+                        && each.dirs().get(each.replicas().indexOf(id)).equals(dir))
+                .mapToLong(Partition::bytes)
+                .sum();
+    }
+}
