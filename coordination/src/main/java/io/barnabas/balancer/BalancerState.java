@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
@@ -13,19 +15,19 @@ import java.util.stream.Stream;
  * All that a successor needs to continue or to clean up. Moves and throttles are stored before they are started or set.
  *
  * @param moves those that may be running
- * @param throttledBrokers those on which the balancer may have set a rate
+ * @param throttleRates the values of the rates that the balancer may have set, by broker
  * @param throttledReplicas the entries that it may have added to the settings of topics
  */
 public record BalancerState(
         Orders orders,
         List<Move> moves,
-        SortedSet<Integer> throttledBrokers,
+        SortedMap<Integer, Set<String>> throttleRates,
         SortedSet<ThrottledReplica> throttledReplicas) {
     /** The state of a new cluster. */
     public static final BalancerState INITIAL = new BalancerState(
             new Orders(Mode.SUGGEST, false, Task.NONE, 20_000_000, Collections.emptySortedSet()),
             List.of(),
-            Collections.emptySortedSet(),
+            Collections.emptySortedMap(),
             Collections.emptySortedSet());
 
     /** How much the balancer does by itself. */
@@ -85,14 +87,14 @@ public record BalancerState(
     }
 
     public BalancerState withOrders(Orders newOrders) {
-        return new BalancerState(newOrders, moves, throttledBrokers, throttledReplicas);
+        return new BalancerState(newOrders, moves, throttleRates, throttledReplicas);
     }
 
     public BalancerState withMoves(List<Move> newMoves) {
-        return new BalancerState(orders, newMoves, throttledBrokers, throttledReplicas);
+        return new BalancerState(orders, newMoves, throttleRates, throttledReplicas);
     }
 
-    public BalancerState withThrottles(SortedSet<Integer> brokers, SortedSet<ThrottledReplica> replicas) {
-        return new BalancerState(orders, moves, brokers, replicas);
+    public BalancerState withThrottles(SortedMap<Integer, Set<String>> rates, SortedSet<ThrottledReplica> replicas) {
+        return new BalancerState(orders, moves, rates, replicas);
     }
 }

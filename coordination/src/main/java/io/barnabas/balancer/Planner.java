@@ -7,7 +7,6 @@ import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -203,7 +202,7 @@ public final class Planner {
             return false;
         }
         ToLongFunction<Part> rate = part -> part.origin.writeRate();
-        Map<Host, List<Part>> led = new IdentityHashMap<>();
+        Map<Host, List<Part>> led = new HashMap<>();
         placement.parts.stream()
                 .filter(part -> rate.applyAsLong(part) > 0)
                 .sorted(Comparator.comparingLong(rate))
@@ -252,7 +251,7 @@ public final class Planner {
      * search all of them again for each broker of that rack.
      */
     private static final class RackExits {
-        private final Map<Host, Map<Integer, Boolean>> known = new IdentityHashMap<>();
+        private final Map<Host, Map<Integer, Boolean>> known = new HashMap<>();
 
         boolean exist(Host from, Host to) {
             return known.computeIfAbsent(from, host -> new HashMap<>())

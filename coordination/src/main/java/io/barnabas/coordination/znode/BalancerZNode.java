@@ -51,7 +51,11 @@ public final class BalancerZNode {
         json.put("throttle", orders.throttle());
         json.put("drained", List.copyOf(orders.drained()));
         json.put("moves", state.moves().stream().map(BalancerZNode::encode).toList());
-        json.put("throttled_brokers", List.copyOf(state.throttledBrokers()));
+        List<Map<String, Object>> rates = new ArrayList<>();
+        state.throttleRates()
+                .forEach((broker, values) -> rates.add(object(
+                        "broker", broker, "rates", values.stream().sorted().toList())));
+        json.put("throttled_brokers", rates);
         json.put("throttled_leaders", encode(state.throttledReplicas(), true));
         json.put("throttled_followers", encode(state.throttledReplicas(), false));
         return Json.bytes(json);
@@ -114,10 +118,13 @@ public final class BalancerZNode {
                 each.integers("brokers").forEach(id -> replicas.add(new ThrottledReplica(partition(each), id, leader)));
             }
         }
+        SortedMap<Integer, Set<String>> rates = new TreeMap<>();
+        fields.objects("throttled_brokers")
+                .forEach(each -> rates.put(each.integer("broker"), Set.copyOf(each.texts("rates"))));
         return new BalancerState(
                 orders,
                 fields.objects("moves").stream().map(BalancerZNode::move).toList(),
-                new TreeSet<>(fields.integers("throttled_brokers")),
+                rates,
                 replicas);
     }
 

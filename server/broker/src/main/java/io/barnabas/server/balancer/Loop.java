@@ -31,22 +31,29 @@ final class Loop implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        schedule(task, 0);
+        try {
+            executor.execute(unlessClosed(task));
+        } catch (RejectedExecutionException e) {
+            // The broker stops.
+        }
     }
 
     /** Returns null after {@link #close}. */
     @Nullable
     ScheduledFuture<?> schedule(Runnable task, long delayMs) {
-        Runnable unlessClosed = () -> {
+        try {
+            return executor.schedule(unlessClosed(task), delayMs, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            return null;
+        }
+    }
+
+    private Runnable unlessClosed(Runnable task) {
+        return () -> {
             if (!closed) {
                 task.run();
             }
         };
-        try {
-            return executor.schedule(unlessClosed, delayMs, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return null;
-        }
     }
 
     CompletableFuture<Void> pause(long ms) {

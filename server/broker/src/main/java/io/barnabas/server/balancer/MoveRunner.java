@@ -113,7 +113,7 @@ final class MoveRunner implements Survey.Own {
     boolean isMoving() {
         return !running.isEmpty()
                 || !stored.get().moves().isEmpty()
-                || !stored.get().throttledBrokers().isEmpty();
+                || !stored.get().throttleRates().isEmpty();
     }
 
     /** Returns whether a move has started or ended. Only one round may run at a time. */
@@ -170,7 +170,7 @@ final class MoveRunner implements Survey.Own {
                 || !state.replicas().equals(move.from())
                 || !Survey.isHealthy(state, live, drained)
                 || !live.containsAll(move.to())
-                || move.copies().keySet().stream().anyMatch(drained::contains)) {
+                || !Collections.disjoint(move.copies().keySet(), drained)) {
             return false;
         }
         Set<Integer> changed = new HashSet<>(move.copies().keySet());
@@ -243,7 +243,8 @@ final class MoveRunner implements Survey.Own {
 
         private boolean isUnwanted(Move move) {
             return stored.orders().mode() == Mode.OFF
-                    || move.copies().keySet().stream().anyMatch(stored.orders().drained()::contains)
+                    || !Collections.disjoint(
+                            move.copies().keySet(), stored.orders().drained())
                     || move.to().stream().anyMatch(restarts::isDown);
         }
 

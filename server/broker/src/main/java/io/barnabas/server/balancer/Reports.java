@@ -11,7 +11,6 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,7 +37,7 @@ final class Reports {
         }
 
         DescribeBalancerResponseData addTo(DescribeBalancerResponseData status, int maxMoves) {
-            Map<Move, Long> left = new IdentityHashMap<>();
+            Map<Move, Long> left = new HashMap<>();
             moves.forEach(move -> left.put(move, move.bytes()));
             return status.setNotes(notes)
                     .setWaiting(Stream.concat(status.waiting().stream(), obstacles.stream())
@@ -62,7 +61,7 @@ final class Reports {
     /** Adds the running and the remaining moves to a status that has its throttle. */
     static DescribeBalancerResponseData addProgress(
             DescribeBalancerResponseData status, MoveRunner runner, long nowMs) {
-        Map<Move, Long> left = new IdentityHashMap<>();
+        Map<Move, Long> left = new HashMap<>();
         runner.queued().forEach(move -> left.put(move, move.bytes()));
         for (RunningMove run : runner.runningMoves()) {
             left.put(run.move, run.move.bytes() - run.copiedBytes());

@@ -16,11 +16,13 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicationThrottles;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Keeps the throttles as the running moves need them, and leaves the operator's as they are. It writes the settings to the store, so
  * it also cleans up on a broker that is down. An entry in a topic's list is the balancer's if it was not there before. A rate is the
- * balancer's if it ends in 777: it must notice that an operator has replaced it, and its own value changes.
+ * balancer's while it has the value that the balancer has stored. These values end in 777, so that an operator's never equal them.
  */
 final class ThrottleKeeper {
     private static final List<String> RATES = List.of(LEADER_RATE, FOLLOWER_RATE, LOG_DIRS_RATE);
@@ -62,40 +64,44 @@ final class ThrottleKeeper {
      */
     CompletableFuture<Boolean> reconcile(ToLongFunction<Move> writeRate, Set<TopicPartition> reassigned) {
         BalancerState state = stored.get();
-        Map<Integer, Map<String, Long>> writes = writes(state.moves(), writeRate);
+        Map<Integer, Map<String, String>> rates =
+                rates(state.moves(), state.orders().throttle(), writeRate);
         SortedSet<ThrottledReplica> wanted = entries(state.moves());
-        SortedSet<Integer> brokers = new TreeSet<>(state.throttledBrokers());
-        brokers.addAll(writes.keySet());
+        SortedSet<Integer> brokers = new TreeSet<>(state.throttleRates().keySet());
+        brokers.addAll(rates.keySet());
         Set<ConfigEntity> entities = new LinkedHashSet<>();
         brokers.forEach(id -> entities.addAll(List.of(ConfigEntity.defaultBroker(), ConfigEntity.broker(id))));
         Stream.concat(wanted.stream(), state.throttledReplicas().stream()).forEach(each -> entities.add(topicOf(each)));
         return read(entities).thenCompose(current -> {
-            SortedSet<ThrottledReplica> own = new TreeSet<>(state.throttledReplicas());
-            wanted.stream()
-                    .filter(each -> !isListed(each, current.apply(topicOf(each))))
-                    .forEach(own::add);
-            SortedSet<ThrottledReplica> kept = new TreeSet<>(own);
-            kept.removeIf(each -> !wanted.contains(each) && !reassigned.contains(each.partition()));
-
             Map<ConfigEntity, UnaryOperator<Map<String, String>>> changes = new LinkedHashMap<>();
             Map<String, String> defaults = current.apply(ConfigEntity.defaultBroker());
-            brokers.forEach(id -> changes.put(
-                    ConfigEntity.broker(id),
-                    before ->
-                            withRates(before, defaults, state.orders().throttle(), writes.getOrDefault(id, Map.of()))));
+            SortedMap<Integer, Set<String>> ownRates = new TreeMap<>();
+            SortedMap<Integer, Set<String>> keptRates = new TreeMap<>();
+            rates.forEach((id, ofBroker) -> keptRates.put(id, Set.copyOf(ofBroker.values())));
+            for (int id : brokers) {
+                Map<String, String> ofBroker = rates.getOrDefault(id, Map.of());
+                Set<String> values = new HashSet<>(state.throttleRates().getOrDefault(id, Set.of()));
+                values.retainAll(current.apply(ConfigEntity.broker(id)).values());
+                values.addAll(ofBroker.values());
+                ownRates.put(id, values);
+                changes.put(ConfigEntity.broker(id), before -> withRates(before, defaults, values, ofBroker));
+            }
+
+            SortedSet<ThrottledReplica> own = new TreeSet<>(state.throttledReplicas());
+            own.addAll(wanted.stream()
+                    .filter(each -> !isListed(each, current.apply(topicOf(each))))
+                    .toList());
+            SortedSet<ThrottledReplica> kept = new TreeSet<>(own);
+            kept.removeIf(each -> !wanted.contains(each) && !reassigned.contains(each.partition()));
             own.stream()
                     .collect(Collectors.groupingBy(ThrottleKeeper::topicOf, LinkedHashMap::new, Collectors.toList()))
                     .forEach((topic, ofTopic) ->
                             changes.put(topic, before -> withEntries(before, ofTopic, wanted, kept)));
-            changes.entrySet().removeIf(change -> change.getValue()
-                    .apply(current.apply(change.getKey()))
-                    .equals(current.apply(change.getKey())));
 
-            return stored.change(latest -> latest.withThrottles(brokers, own))
-                    .thenCompose(nothing -> alter(changes))
-                    .thenCompose(nothing ->
-                            stored.change(latest -> latest.withThrottles(new TreeSet<>(writes.keySet()), kept)))
-                    .thenApply(nothing -> !changes.isEmpty());
+            return stored.change(latest -> latest.withThrottles(ownRates, own))
+                    .thenCompose(nothing -> alter(changes, current))
+                    .thenCompose(changed -> stored.change(latest -> latest.withThrottles(keptRates, kept))
+                            .thenApply(nothing -> changed));
         });
     }
 
@@ -107,18 +113,25 @@ final class ThrottleKeeper {
                         entity -> reads.containsKey(entity) ? reads.get(entity).join() : Map.of());
     }
 
-    private CompletableFuture<Void> alter(Map<ConfigEntity, UnaryOperator<Map<String, String>>> changes) {
-        return Futures.all(changes.entrySet().stream()
-                .map(change -> stored.alterConfig(change.getKey(), change.getValue()))
-                .toList());
+    private CompletableFuture<Boolean> alter(
+            Map<ConfigEntity, UnaryOperator<Map<String, String>>> changes,
+            Function<ConfigEntity, Map<String, String>> current) {
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        changes.forEach((entity, change) -> {
+            if (!change.apply(current.apply(entity)).equals(current.apply(entity))) {
+                writes.add(stored.alterConfig(entity, change));
+            }
+        });
+        return Futures.all(writes).thenApply(nothing -> !writes.isEmpty());
     }
 
     /**
-     * For each broker and rate that is needed, the bytes per second that count against it besides the old data. A leader counts
-     * what it sends to the in-sync replicas too.
+     * The settings for each broker: the throttle, plus the writes that count against it. Otherwise a copy might never catch up. A
+     * leader also counts what it sends to the in-sync replicas.
      */
-    private static Map<Integer, Map<String, Long>> writes(List<Move> moves, ToLongFunction<Move> writeRate) {
-        Map<Integer, Map<String, Long>> writes = new TreeMap<>();
+    private static Map<Integer, Map<String, String>> rates(
+            List<Move> moves, long throttle, ToLongFunction<Move> writeRate) {
+        Map<Integer, Map<String, Long>> writes = new HashMap<>();
         for (Move move : moves) {
             long rate = writeRate.applyAsLong(move);
             List<Integer> added = move.added();
@@ -130,7 +143,14 @@ final class ThrottleKeeper {
                     LEADER_RATE,
                     rate * (move.from().size() - 1 + added.size()));
         }
-        return writes;
+        long step = Math.max(1, throttle / STEPS);
+        Map<Integer, Map<String, String>> rates = new HashMap<>();
+        writes.forEach((broker, byName) -> byName.forEach((name, written) -> {
+            long rate = throttle + (written + step / 2) / step * step;
+            rates.computeIfAbsent(broker, id -> new HashMap<>())
+                    .put(name, Long.toString((rate - MARK) / MARK_MODULUS * MARK_MODULUS + MARK));
+        }));
+        return rates;
     }
 
     private static void add(Map<Integer, Map<String, Long>> writes, List<Integer> brokers, String name, long rate) {
@@ -150,20 +170,14 @@ final class ThrottleKeeper {
     }
 
     private static Map<String, String> withRates(
-            Map<String, String> before, Map<String, String> defaults, long throttle, Map<String, Long> writes) {
+            Map<String, String> before, Map<String, String> defaults, Set<String> own, Map<String, String> wanted) {
         Map<String, String> after = new TreeMap<>(before);
         for (String name : RATES) {
-            if (!before.getOrDefault(name, "" + MARK).endsWith("" + MARK)) {
-                continue;
-            }
-            Long written = writes.get(name);
-            if (written == null || defaults.containsKey(name)) {
-                after.remove(name);
-            } else {
-                long step = throttle / STEPS;
-                long rate = throttle + (written + step / 2) / step * step;
-                after.put(name, Long.toString((rate - MARK) / MARK_MODULUS * MARK_MODULUS + MARK));
-            }
+            after.compute(
+                    name,
+                    (same, value) -> value != null && !own.contains(value)
+                            ? value
+                            : defaults.containsKey(name) ? null : wanted.get(name));
         }
         return after;
     }
