@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiMessages;
+import io.barnabas.common.message.ApiVersionsRequestData;
+import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every API in every version, sent by clients with one or two permissions. The answers must be those of Apache's broker,
@@ -138,6 +142,41 @@ class PermissionMatrixTest {
         return buffer.nioBuffer();
     }
 
+    /** This broker does not run the balancer, so NOT_CONTROLLER shows that a request was allowed. */
+    @ParameterizedTest
+    @CsvSource({
+        "DESCRIBE_BALANCER, topic_All, CLUSTER_AUTHORIZATION_FAILED",
+        "DESCRIBE_BALANCER, cluster_Describe, NOT_CONTROLLER",
+        "ALTER_BALANCER, cluster_Describe, CLUSTER_AUTHORIZATION_FAILED",
+        "ALTER_BALANCER, cluster_AlterConfigs, CLUSTER_AUTHORIZATION_FAILED",
+        "ALTER_BALANCER, cluster_Alter, NOT_CONTROLLER"
+    })
+    void shouldGuardTheBalancer(ApiKeys api, String client, Errors expected) {
+        FakeContext context = new FakeContext(api, 0)
+                .authorizedBy(new NamedClient(client))
+                .handledBy(broker.handlers.forId(api.id), ApiMessages.newRequest(api))
+                .awaited();
+
+        assertEquals(expected, ((ApiException) context.failure).error());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"barnabas-java, true", "apache-kafka-java, false"})
+    void shouldAdvertisePrivateApisOnlyToOurOwnClient(String software, boolean advertised) {
+        FakeContext context = new FakeContext(ApiKeys.API_VERSIONS, 3)
+                .handledBy(
+                        broker.handlers.forId(ApiKeys.API_VERSIONS.id),
+                        new ApiVersionsRequestData()
+                                .setClientSoftwareName(software)
+                                .setClientSoftwareVersion("1"))
+                .awaited();
+
+        assertEquals(
+                advertised,
+                ((ApiVersionsResponseData) context.response())
+                        .apiKeys().stream().anyMatch(api -> api.apiKey() == ApiKeys.ALTER_BALANCER.id));
+    }
+
     @Test
     void shouldCompareAllThatIsServed() throws Exception {
         // Given
@@ -149,6 +188,7 @@ class PermissionMatrixTest {
         broker.handlers.all().forEach(handler -> served.add(handler.apiKey()));
         served.removeAll(NOT_RECORDED);
         served.removeAll(KAFKA_4);
+        served.removeIf(ApiKeys::isPrivate);
 
         // Then
         assertEquals(compared, served);

@@ -6,6 +6,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.metadata.EndPoint;
@@ -211,6 +212,9 @@ public final class TestBroker implements AutoCloseable {
         InvocationHandler fakes = (proxy, method, args) -> switch (method.getName()) {
             case "producerIdAllocator", "configStore" -> cluster;
             case "featureObstacles" -> CompletableFuture.completedFuture(Map.of());
+            case "balancerStore" ->
+                (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
+            case "addSessionListener" -> null;
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());

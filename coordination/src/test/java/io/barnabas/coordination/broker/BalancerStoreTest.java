@@ -1,0 +1,172 @@
+package io.barnabas.coordination.broker;
+
+import static io.barnabas.coordination.Await.value;
+import static io.barnabas.coordination.broker.ClusterCoordinationContract.CLEAN;
+import static io.barnabas.coordination.broker.ClusterCoordinationContract.broker;
+import static io.barnabas.coordination.broker.ClusterCoordinationContract.only;
+import static io.barnabas.coordination.broker.ClusterCoordinationContract.refusal;
+import static io.barnabas.coordination.broker.ClusterCoordinationContract.topic;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Mode;
+import io.barnabas.balancer.BalancerState.Orders;
+import io.barnabas.balancer.BalancerState.Task;
+import io.barnabas.balancer.BalancerState.ThrottledReplica;
+import io.barnabas.balancer.Goal;
+import io.barnabas.balancer.Move;
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.coordination.Await;
+import io.barnabas.coordination.BalancerStore;
+import io.barnabas.coordination.BalancerStore.Election;
+import io.barnabas.coordination.BalancerStore.Term;
+import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.RegistrationMemory;
+import io.barnabas.coordination.TopicAdmin;
+import io.barnabas.coordination.TopicAdmin.NewPartitions;
+import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
+import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.ReplicaAssignment;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.curator.test.TestingServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The balancer's election and state in a real ZooKeeper. */
+class BalancerStoreTest {
+    private static final TopicPartition T0 = new TopicPartition("t", 0);
+    private static final BalancerState BUSY = new BalancerState(
+            new Orders(Mode.ON, true, Task.BALANCE, 5_000_000_000L, new TreeSet<>(Set.of(2))),
+            List.of(new Move(
+                    T0,
+                    List.of(2),
+                    List.of(1),
+                    new TreeMap<>(Map.of(1, "/a")),
+                    1L << 40,
+                    7,
+                    Goal.DRAIN,
+                    "broker 2 is drained")),
+            new TreeMap<>(Map.of(1, Set.of("1777", "2777"))),
+            new TreeSet<>(Set.of(new ThrottledReplica(T0, 1, false), new ThrottledReplica(T0, 2, true))));
+
+    private final List<ClusterCoordination> brokers = new ArrayList<>();
+    private final AtomicInteger changesSeenBySecond = new AtomicInteger();
+    private TestingServer zooKeeper;
+    private MetadataStore store;
+    private BalancerStore first;
+    private BalancerStore second;
+
+    @BeforeEach
+    void start() throws Exception {
+        zooKeeper = new TestingServer();
+        first = join(1).balancerStore(1, () -> {});
+        second = join(2).balancerStore(2, changesSeenBySecond::incrementAndGet);
+    }
+
+    private ClusterCoordination join(int id) {
+        store = ZooKeeperConnector.connect(
+                new ZooKeeperConfig(zooKeeper.getConnectString(), 30_000, 10_000, false, Map.of()));
+        ClusterCoordination cluster = new StoreClusterCoordination(
+                store,
+                new CoordinationEnvironment(
+                        Time.SYSTEM,
+                        bound -> 0,
+                        Uuid::randomUuid,
+                        endPoint -> new CompletableFuture<>(),
+                        RegistrationMemory.none(),
+                        new SystemThreads()),
+                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+        brokers.add(cluster);
+        value(cluster.registerBroker(broker(id), CLEAN));
+        return cluster;
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        brokers.forEach(ClusterCoordination::close);
+        zooKeeper.close();
+    }
+
+    @Test
+    void shouldHandTheStateToASuccessor() {
+        Term term = value(first.elect(null)).term();
+        assertEquals(BalancerState.INITIAL, term.state());
+        assertEquals(new Election(1, null), value(second.elect(null)));
+        value(term.store(BUSY));
+        assertEquals(new Election(1, term), value(first.elect(term)));
+
+        brokers.remove(0).close();
+
+        Await.until("told", () -> changesSeenBySecond.get() > 0);
+        assertEquals(BUSY, value(second.elect(null)).term().state());
+    }
+
+    @Test
+    void shouldReplaceAndFenceALeaderThatHasLostItsRegistration() {
+        Term old = value(first.elect(null)).term();
+        brokers.get(0).leave();
+        value(store.multi(List.of(Write.delete(BrokerIdZNode.path(1), MetadataStore.ANY_VERSION))));
+
+        assertEquals(2, value(second.elect(null)).leader());
+
+        assertThrows(CompletionException.class, () -> value(old.store(BUSY)));
+        assertThrows(CompletionException.class, () -> value(old.read(Set.of(T0))));
+        assertThrows(
+                CompletionException.class,
+                () -> value(old.alterConfig(ConfigEntity.broker(1), all -> Map.of("a", "b"))));
+        assertEquals(new Election(2, null), value(first.elect(old)));
+    }
+
+    @Test
+    void shouldLeaveNoSettingsOfATopicThatDoesNotExist() {
+        Term term = value(first.elect(null)).term();
+
+        assertThrows(
+                CompletionException.class,
+                () -> value(term.alterConfig(ConfigEntity.topic("t"), all -> Map.of("a", "b"))));
+
+        assertEquals(Map.of(), value(brokers.get(0).configStore().read(ConfigEntity.topic("t"))));
+    }
+
+    @Test
+    void shouldPlaceNoNewReplicasOnADrainedBroker() {
+        value(value(first.elect(null)).term().store(BUSY));
+        TopicAdmin admin = brokers.get(1).topicAdmin();
+
+        only(admin.createTopics(List.of(topic("t", 4, 1)), false));
+        only(admin.createPartitions(List.of(new NewPartitions("t", 8, Optional.empty())), false));
+
+        assertEquals(
+                Collections.nCopies(8, ReplicaAssignment.of(List.of(1))),
+                List.copyOf(TopicZNode.decode(
+                                "t", value(store.get(TopicZNode.path("t"))).data())
+                        .partitions()
+                        .values()));
+        assertTrue(refusal(admin.createTopics(List.of(topic("u", 1, 2)), false))
+                .getMessage()
+                .contains("drained brokers [2]"));
+    }
+}
