@@ -5,6 +5,7 @@ import io.barnabas.balancer.Placement.Host;
 import io.barnabas.balancer.Placement.Part;
 import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,15 +171,21 @@ public final class Planner {
                     }
                     // Replicas of this size even out the counts with the same bytes.
                     double size = (bytes.mean() - to.bytes) / Math.max(1, meanReplicas - to.parts.size());
-                    Part part = (size > 0 ? amount.aimingAt(size) : amount)
-                            .atMost((double) to.room(ceiling))
-                            .pick(
-                                    from.parts,
-                                    from.bytes,
-                                    each -> each.bytes,
-                                    each -> each.mayGo(from, to) && each.isFree());
+                    Part part = pickReplica(
+                            from, to, (size > 0 ? amount.aimingAt(size) : amount).atMost((double) to.room(ceiling)));
                     return part != null && move(part, from, to.diskFor(part, ceiling), Goal.BYTES, reason);
                 });
+    }
+
+    /** Prefers one that leaves the disks and the shares of leaders even, which saves later moves. */
+    private static @Nullable Part pickReplica(Host from, Host to, Amount amount) {
+        Predicate<Part> allowed = part -> part.mayGo(from, to) && part.isFree();
+        Disk fullest = Collections.max(from.disks, Comparator.comparingLong(disk -> disk.bytes));
+        boolean leader = (to.leaders + 0.5) * from.parts.size() < (to.parts.size() + 1.0) * from.leaders;
+        Predicate<Part> preferred = part -> (part.hosts[0] == from) == leader && part.diskOn(from) == fullest;
+        Part best =
+                amount.atMost(amount.enough()).pick(from.parts, from.bytes, part -> part.bytes, preferred.and(allowed));
+        return best != null ? best : amount.pick(from.parts, from.bytes, part -> part.bytes, allowed);
     }
 
     private boolean levelDisks(Host host, double ceiling) {

@@ -116,6 +116,25 @@ class PlannerTest {
     }
 
     @Test
+    void shouldTakeFromAllDirectoriesAndLeadersAlike() {
+        cluster.brokers("a", "a", "a").dirs(1, new LogDir("/a", -1, 0), new LogDir("/b", -1, 0));
+        for (int i = 0; i < 12; i++) {
+            String dir = i < 6 ? "/a" : "/b";
+            cluster.add(
+                    i % 2 == 0 ? List.of(1, 2) : List.of(2, 1),
+                    i % 2 == 0 ? List.of(dir, "/a") : List.of("/a", dir),
+                    5 * MB,
+                    0,
+                    true);
+        }
+
+        Plan plan = cluster.plan();
+
+        assertEquals(40 * MB, copied(plan));
+        plan.after().values().forEach(load -> assertEquals(4, load.leaders(), 1));
+    }
+
+    @Test
     void shouldRelieveAFullVolumeAndNotFillItAgain() {
         cluster.brokers("a", "a")
                 .dirs(1, new LogDir("/a", 200 * MB, 70 * MB))
