@@ -19,7 +19,7 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-clients</artifactId>
     </dependency>
-    <!-- The old option of some commands names ZooKeeper, which knows the brokers. Loaded only when it is given. -->
+    <!-- For the old option of some commands that names ZooKeeper, and for the placement of replicas. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-coordination</artifactId>

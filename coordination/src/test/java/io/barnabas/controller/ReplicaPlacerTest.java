@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer.Candidate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,30 @@ class ReplicaPlacerTest {
                 assertEquals(Math.min(racks, replicas), used, what);
             }
         }
+    }
+
+    @Test
+    void shouldGiveEveryBrokerItsShareOfLeaders() {
+        Map<Integer, Integer> led = new HashMap<>();
+
+        of(6, 3).place(12, 3, bound -> 4).values().forEach(replicas -> led.merge(replicas.get(0), 1, Integer::sum));
+
+        assertEquals(Map.of(0, 2, 1, 2, 2, 2, 3, 2, 4, 2, 5, 2), led);
+    }
+
+    @Test
+    void shouldPlaceMoreReplicasThanThereAreRacksOfUnequalSize() {
+        for (List<Integer> replicas : of(3, 2).place(6, 3, bound -> 0).values()) {
+            assertEquals(List.of(0, 1, 2), replicas.stream().sorted().toList());
+        }
+    }
+
+    @Test
+    void shouldRefuseMoreReplicasThanBrokers() {
+        ApiException refused = assertThrows(ApiException.class, () -> of(1, 0).place(1, 2, bound -> 0));
+
+        assertEquals(Errors.INVALID_REPLICATION_FACTOR, refused.error());
+        assertEquals("Replication factor: 2 larger than available brokers: 1.", refused.getMessage());
     }
 
     @Test

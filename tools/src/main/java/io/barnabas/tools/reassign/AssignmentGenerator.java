@@ -4,12 +4,15 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.controller.ReplicaPlacer;
+import io.barnabas.controller.ReplicaPlacer.Candidate;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -44,15 +47,13 @@ final class AssignmentGenerator {
             throw new ToolException(FAILED, "List of topics to reassign contains duplicate entries: " + twice);
         }
         Map<TopicPartition, List<Integer>> current = Assignments.ofTopics(admin, topics);
-        ReplicaSpread spread = new ReplicaSpread(candidates(brokers, rackAware), rackAware, random);
+        ReplicaPlacer placer = new ReplicaPlacer(candidates(brokers, rackAware));
         Map<TopicPartition, List<Integer>> proposed = new TreeMap<>();
         for (Map.Entry<String, List<List<Integer>>> topic : byTopic(current).entrySet()) {
             List<List<Integer>> replicas = topic.getValue();
-            int partition = 0;
-            for (List<Integer> placed :
-                    spread.place(replicas.size(), replicas.get(0).size())) {
-                proposed.put(new TopicPartition(topic.getKey(), partition++), placed);
-            }
+            placer.place(replicas.size(), replicas.get(0).size(), random)
+                    .forEach(
+                            (partition, placed) -> proposed.put(new TopicPartition(topic.getKey(), partition), placed));
         }
         out.println("Current partition replica assignment\n" + ReassignmentFile.format(current) + "\n");
         out.println("Proposed partition reassignment configuration\n" + ReassignmentFile.format(proposed));
@@ -74,18 +75,16 @@ final class AssignmentGenerator {
         return brokers;
     }
 
-    private List<Node> candidates(List<Integer> brokers, boolean rackAware)
+    private List<Candidate> candidates(List<Integer> brokers, boolean rackAware)
             throws ExecutionException, InterruptedException {
         Set<Integer> wanted = new HashSet<>(brokers);
-        List<Node> candidates = new ArrayList<>();
-        int withoutRack = 0;
+        List<Candidate> candidates = new ArrayList<>();
         for (Node node : admin.describeCluster().get().nodes()) {
             if (wanted.contains(node.id())) {
-                candidates.add(node);
-                withoutRack += node.rack() == null ? 1 : 0;
+                candidates.add(new Candidate(node.id(), Optional.ofNullable(rackAware ? node.rack() : null)));
             }
         }
-        if (rackAware && withoutRack != 0 && withoutRack != candidates.size()) {
+        if (ReplicaPlacer.isRackInformationIncomplete(candidates)) {
             throw new ToolException(
                     OPERATION,
                     "Not all brokers have rack information. Set broker.rack on all, or use --disable-rack-aware.");
