@@ -5,6 +5,7 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Columns;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -10,6 +10,7 @@ import io.barnabas.clients.admin.ListConsumerGroupsResult;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Columns;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,6 +5,7 @@ import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.MemberAssignment;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.Table;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -5,6 +5,8 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupListing;
 import io.barnabas.clients.admin.GroupType;
+import io.barnabas.tools.Columns;
+import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -7,6 +7,7 @@ import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;

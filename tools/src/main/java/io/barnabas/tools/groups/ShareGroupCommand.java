@@ -7,6 +7,7 @@ import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Table;
 import io.barnabas.tools.TerseException;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.clients.admin.SharePartitionOffset;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;

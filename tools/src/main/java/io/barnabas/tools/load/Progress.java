@@ -1,5 +1,6 @@
 package io.barnabas.tools.load;
 
+import io.barnabas.tools.TerminalLine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -11,13 +12,12 @@ final class Progress {
     private static final Path STDERR = Path.of("/proc/self/fd/2");
 
     /** Null without a terminal. */
-    private final PrintStream terminal;
+    private final TerminalLine line;
 
     private long shownMs;
-    private int width;
 
     private Progress(PrintStream terminal) {
-        this.terminal = terminal;
+        this.line = terminal == null ? null : new TerminalLine(terminal);
     }
 
     /** Shows nothing unless standard error is a terminal. */
@@ -48,22 +48,17 @@ final class Progress {
 
     /** Shows the current and the wanted number of messages, at most twice a second. */
     void show(long nowMs, long messages, long wanted) {
-        if (terminal == null || nowMs - shownMs < EVERY_MS) {
+        if (line == null || nowMs - shownMs < EVERY_MS) {
             return;
         }
         shownMs = nowMs;
-        String line = messages + " of " + wanted + " messages (" + 100 * messages / Math.max(1, wanted) + "%)";
-        terminal.print("\r" + line + " ".repeat(Math.max(0, width - line.length())));
-        terminal.flush();
-        width = line.length();
+        line.show(messages + " of " + wanted + " messages (" + 100 * messages / Math.max(1, wanted) + "%)");
     }
 
     /** Erases the line. */
     void end() {
-        if (width > 0) {
-            terminal.print("\r" + " ".repeat(width) + "\r");
-            terminal.flush();
-            width = 0;
+        if (line != null) {
+            line.erase();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.Quantities;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -8,59 +9,34 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes numbers, sizes and times for people, in the same way on all pages. */
 public final class Format {
-    /** Decimal, like the sizes of disks. */
-    private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
-
-    private static final int UNIT = 1000;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private Format() {}
 
-    /** A number with separators: {@code 1,234,567}. */
+    /** See {@link Quantities#count(long)}. */
     public static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return Quantities.count(number);
     }
 
-    /** A number of things: {@code 1 message}, {@code 1,234 messages}. */
+    /** See {@link Quantities#count(long, String)}. */
     public static String count(long number, String thing) {
-        return count(number) + " " + thing + (number == 1 ? "" : "s");
+        return Quantities.count(number, thing);
     }
 
-    /** A size with two or more digits: {@code 512 B}, {@code 1.2 GB}. */
+    /** See {@link Quantities#bytes}. */
     public static String bytes(long bytes) {
-        double size = bytes;
-        int unit = 0;
-        // 999.5 and more would be shown as 1000.
-        while (Math.abs(size) >= UNIT - 0.5 && unit < UNITS.length - 1) {
-            size /= UNIT;
-            unit++;
-        }
-        return (unit == 0 ? String.valueOf(bytes) : decimal(size)) + " " + UNITS[unit];
+        return Quantities.bytes(bytes);
     }
 
-    /** Events per second: {@code 0.25/s}, {@code 1.5/s}, {@code 1,234/s}. */
+    /** See {@link Quantities#rate}. */
     public static String rate(double perSecond) {
-        return (perSecond > 0 && perSecond < 1 ? String.format(Locale.ROOT, "%.2f", perSecond) : decimal(perSecond))
-                + "/s";
+        return Quantities.rate(perSecond);
     }
 
-    /** A length of time in its largest unit: {@code 15 ms}, {@code 12 s}, {@code 3 min}, {@code 5 h}, {@code 8 days}. */
+    /** See {@link Quantities#duration}. */
     public static String duration(long ms) {
-        long seconds = TimeUnit.MILLISECONDS.toSeconds(ms);
-        long minutes = TimeUnit.MILLISECONDS.toMinutes(ms);
-        long hours = TimeUnit.MILLISECONDS.toHours(ms);
-        long days = TimeUnit.MILLISECONDS.toDays(ms);
-        if (seconds < 1) {
-            return ms + " ms";
-        } else if (minutes < 1) {
-            return seconds + " s";
-        } else if (hours < 1) {
-            return minutes + " min";
-        } else if (days < 2) {
-            return hours + " h";
-        }
-        return count(days) + " days";
+        return Quantities.duration(ms);
     }
 
     /**
@@ -93,12 +69,5 @@ public final class Format {
     /** The text, or its first characters and three dots. */
     public static String cut(String text, int maxChars) {
         return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
-    }
-
-    /** One decimal place for numbers below ten only. */
-    private static String decimal(double number) {
-        return Math.abs(number) < 9.95 && number != Math.rint(number)
-                ? String.format(Locale.ROOT, "%.1f", number)
-                : count(Math.round(number));
     }
 }

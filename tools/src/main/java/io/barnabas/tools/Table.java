@@ -1,4 +1,4 @@
-package io.barnabas.tools.groups;
+package io.barnabas.tools;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,14 +11,14 @@ import java.util.function.Function;
  *
  * @param <R> the type of a row
  */
-final class Table<R> {
+public final class Table<R> {
     /** The usual least width of a column. */
-    static final int WIDTH = 15;
+    public static final int WIDTH = 15;
 
     private final Collection<R> rows;
     private final List<StringJoiner> lines = new ArrayList<>();
 
-    Table(Collection<R> rows) {
+    public Table(Collection<R> rows) {
         this.rows = rows;
         for (int i = 0; i <= rows.size(); i++) {
             lines.add(new StringJoiner(" "));
@@ -26,7 +26,7 @@ final class Table<R> {
     }
 
     /** Adds a column that is as wide as its longest value, and at least {@code minWidth}. */
-    Table<R> growing(String title, int minWidth, Function<R, String> value) {
+    public Table<R> growing(String title, int minWidth, Function<R, String> value) {
         int width = minWidth;
         for (R row : rows) {
             width = Math.max(width, value.apply(row).length());
@@ -35,7 +35,7 @@ final class Table<R> {
     }
 
     /** Adds a column in which a longer value moves the rest of its line. A null value is shown as a dash. */
-    Table<R> fixed(String title, int width, Function<R, Object> value) {
+    public Table<R> fixed(String title, int width, Function<R, Object> value) {
         lines.get(0).add(Columns.pad(title, width));
         int line = 1;
         for (R row : rows) {
