@@ -14,6 +14,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.message.AlterBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
 import java.util.Collection;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class Admin implements AutoCloseable {
     private final FeatureCalls features;
     private final DelegationTokenCalls delegationTokens;
     private final AclCalls acls;
+    private final BalancerCalls balancer;
 
     private Admin(AdminLoop loop, NetworkClient client, Backoff retryBackoff, int apiTimeoutMs, int requestTimeoutMs) {
         this.loop = loop;
@@ -79,6 +82,7 @@ public final class Admin implements AutoCloseable {
         };
         this.partitions = new PartitionCalls(submission, requestTimeoutMs);
         this.producers = new ProducerCalls(partitions, submission);
+        this.balancer = new BalancerCalls(submission, descriptions, retryBackoff);
         this.features = new FeatureCalls(submit, requestTimeoutMs);
         CoordinatorCalls coordinators =
                 new CoordinatorCalls(submission, retryBackoff, apiTimeoutMs, CoordinatorCalls.GROUP);
@@ -397,6 +401,16 @@ public final class Admin implements AutoCloseable {
     public Map<TopicPartitionReplica, CompletableFuture<Void>> alterReplicaLogDirs(
             Map<TopicPartitionReplica, String> wanted, CallOptions options) {
         return reassignments.alterLogDirs(wanted, options.timeoutMs());
+    }
+
+    /** Describes the balancer, and plans if {@code maxMoves} is above 0. UNSUPPORTED_VERSION means that no Barnabas broker runs. */
+    public CompletableFuture<DescribeBalancerResponseData> describeBalancer(int maxMoves, CallOptions options) {
+        return balancer.describe(maxMoves, timeoutMs(options.timeoutMs()));
+    }
+
+    /** Changes the balancer. INVALID_REQUEST refuses the change, and UNSUPPORTED_VERSION means that no Barnabas broker runs. */
+    public CompletableFuture<Void> alterBalancer(AlterBalancerRequestData change) {
+        return balancer.alter(change, apiTimeoutMs);
     }
 
     private int timeoutMs(Integer ofCall) {
