@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads the file with the target replicas of partitions.
+ * Reads and writes the file with the target replicas of partitions.
  *
  * @param moves the brokers of each partition, in the order of the file
  * @param folders the target log directories of those replicas that name one
  */
-record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, String> folders) {
+public record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, String> folders) {
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
     private static final String ANY = "any";
     private static final int VERSION = 1;
 
     /** One entry of the reassignment file. */
-    record Move(TopicPartition partition, List<Integer> replicas) {}
+    public record Move(TopicPartition partition, List<Integer> replicas) {}
 
     /** @throws ToolException when the text is not such a file */
     static ReassignmentFile parse(String text) {
@@ -103,13 +103,25 @@ record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, String> fol
      * every replica.
      */
     static String format(Map<TopicPartition, List<Integer>> assignment) {
+        return format(assignment, Map.of());
+    }
+
+    /** Returns such a file with the log directories of some replicas. Brokers may choose those of the others. */
+    public static String format(
+            Map<TopicPartition, List<Integer>> assignment, Map<TopicPartitionReplica, String> folders) {
         List<JsonObject> partitions = new ArrayList<>();
         new TreeMap<>(assignment)
                 .forEach((partition, replicas) -> partitions.add(new JsonObject()
                         .with("topic", partition.topic())
                         .with("partition", partition.partition())
                         .with("replicas", replicas)
-                        .with("log_dirs", Collections.nCopies(replicas.size(), ANY))));
+                        .with(
+                                "log_dirs",
+                                replicas.stream()
+                                        .map(broker -> new TopicPartitionReplica(
+                                                partition.topic(), partition.partition(), broker))
+                                        .map(replica -> folders.getOrDefault(replica, ANY))
+                                        .toList())));
         return new JsonObject()
                 .with("version", VERSION)
                 .with("partitions", partitions)

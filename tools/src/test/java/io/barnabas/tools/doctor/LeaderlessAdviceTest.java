@@ -21,6 +21,7 @@ import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

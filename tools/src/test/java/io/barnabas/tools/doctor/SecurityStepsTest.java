@@ -11,6 +11,7 @@ import io.barnabas.common.message.SaslHandshakeResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -25,6 +25,7 @@ class OptionNamesIT {
     private static final Set<String> NOT_IN_APACHE = Set.of(
             "kafka-avro-console-consumer.sh",
             "kafka-avro-console-producer.sh",
+            "kafka-balance.sh",
             "kafka-console-share-consumer.sh", // Only in Apache Kafka 4.
             "kafka-dev.sh",
             "kafka-doctor.sh",

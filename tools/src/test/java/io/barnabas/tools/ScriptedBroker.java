@@ -1,5 +1,6 @@
-package io.barnabas.tools.doctor;
+package io.barnabas.tools;
 
+import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
 import io.barnabas.common.protocol.ApiKeys;
@@ -15,42 +16,53 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
-/** Gives the same answer to each request for an API, and closes the connection after a request without one. */
-final class ScriptedBroker implements AutoCloseable {
+/** Answers the requests of one connection at a time, and closes the connection after a request without an answer. */
+public final class ScriptedBroker implements AutoCloseable {
     private final ServerSocket server;
-    private final Map<ApiKeys, ApiMessage> answers = new EnumMap<>(ApiKeys.class);
+    private final Map<ApiKeys, UnaryOperator<ApiMessage>> answers = new ConcurrentHashMap<>();
 
-    ScriptedBroker(Map<ApiKeys, ApiMessage> answers) throws IOException {
+    public ScriptedBroker(Map<ApiKeys, ApiMessage> answers) throws IOException {
         this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), answers);
     }
 
-    ScriptedBroker(ServerSocket server, Map<ApiKeys, ApiMessage> answers) {
+    public ScriptedBroker(ServerSocket server, Map<ApiKeys, ApiMessage> answers) {
         this.server = server;
-        this.answers.putAll(answers);
+        answers.forEach((api, answer) -> this.answers.put(api, request -> answer));
         List<ApiVersion> versions = List.of(ApiKeys.values()).stream()
                 .map(api -> new ApiVersion()
                         .setApiKey(api.id)
                         .setMinVersion(api.oldestVersion())
                         .setMaxVersion(api.latestVersion()))
                 .toList();
-        this.answers.put(ApiKeys.API_VERSIONS, new ApiVersionsResponseData().setApiKeys(versions));
+        this.answers.put(ApiKeys.API_VERSIONS, request -> new ApiVersionsResponseData().setApiKeys(versions));
         Thread thread = new Thread(this::accept, "scripted-broker");
         thread.setDaemon(true);
         thread.start();
     }
 
+    /** Computes the answers of an API from now on. */
+    public void serve(ApiKeys api, UnaryOperator<ApiMessage> handler) {
+        answers.put(api, handler);
+    }
+
+    public int port() {
+        return server.getLocalPort();
+    }
+
     /** Its address under the name of its certificates. */
-    String address() {
-        return "localhost:" + server.getLocalPort();
+    public String address() {
+        return "localhost:" + port();
     }
 
     private void accept() {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
+                socket.setTcpNoDelay(true);
                 talk(socket);
             } catch (IOException e) {
                 // The client has disconnected, or the test is over.
@@ -67,8 +79,11 @@ final class ScriptedBroker implements AutoCloseable {
                 out.writeLong(0);
                 return;
             }
-            RequestHeader header = RequestHeader.read(new MessageReader(Unpooled.wrappedBuffer(in.readNBytes(size))));
-            ApiMessage answer = answers.get(header.api());
+            MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(in.readNBytes(size)));
+            RequestHeader header = RequestHeader.read(reader);
+            ApiMessage request = ApiMessages.newRequest(header.api());
+            request.read(reader, header.apiVersion());
+            ApiMessage answer = answers.getOrDefault(header.api(), any -> null).apply(request);
             if (answer == null) {
                 return;
             }

@@ -1,0 +1,206 @@
+package io.barnabas.tools.balance;
+
+import static io.barnabas.common.Quantities.bytes;
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.cli.Syntax;
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.clients.admin.TopicPartitionReplica;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.TerseException;
+import io.barnabas.tools.admin.AdminTool;
+import io.barnabas.tools.reassign.ReassignmentFile;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code kafka-balance.sh}: shows and controls the balancer. Every failure gives the exit code 1. */
+@Command(
+        name = "kafka-balance.sh",
+        description = "Spreads data and leaders evenly over brokers and log directories, or empties a broker.",
+        footer = {
+            "# See what would move, and why",
+            "kafka-balance.sh --bootstrap-server localhost:9092 --plan",
+            "# Balance the cluster at 50 MB/s per broker",
+            "kafka-balance.sh --bootstrap-server localhost:9092 --execute --throttle 50000000",
+            "# See the running moves, and why the balancer waits",
+            "kafka-balance.sh --bootstrap-server localhost:9092 --status"
+        })
+public final class BalanceCommand extends AdminTool {
+    private static final String CLIENT_ID = "kafka-balance";
+
+    /** The most that a broker sends. */
+    private static final int MAX_MOVES = 100_000;
+
+    @Mixin
+    final BalanceOptions options = new BalanceOptions();
+
+    private final BalanceReport report;
+    private final ProgressDisplay display;
+
+    BalanceCommand(PrintStream out, PrintStream err, ProgressDisplay display) {
+        super(Syntax.STANDARD, out, err);
+        this.report = new BalanceReport(out);
+        this.display = display;
+    }
+
+    public static void main(String[] args) {
+        ProgressDisplay display = new ProgressDisplay(System.out, System.console() != null, ProgressDisplay.POLL_MS);
+        exit(new BalanceCommand(System.out, System.err, display), args);
+    }
+
+    @Override
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
+        options.check(given());
+        try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
+            if (options.status) {
+                report.status(admin.describeBalancer(0, CallOptions.DEFAULT).get());
+            } else if (options.plan) {
+                plan(admin);
+            } else {
+                admin.alterBalancer(options.change()).get();
+                confirm();
+                if (options.execute || options.drain >= 0) {
+                    follow(admin);
+                }
+            }
+        }
+        return SUCCESS;
+    }
+
+    private void plan(Admin admin) throws ExecutionException, InterruptedException {
+        DescribeBalancerResponseData plan =
+                measure(admin, options.planFile == null ? BalanceReport.SHOWN_MOVES : MAX_MOVES);
+        report.plan(plan);
+        if (options.planFile != null) {
+            write(plan.planned());
+            out.println("Wrote " + count(plan.planned().size(), "move") + " to " + options.planFile + ".");
+            if (plan.planned().size() < plan.plannedMoves()) {
+                out.println("The other "
+                        + count(plan.plannedMoves() - plan.planned().size())
+                        + " do not fit into a response. Plan again when these have ended.");
+            }
+        } else if (plan.planned().size() < plan.plannedMoves()) {
+            hint("--reassignment-json-file FILE writes all moves.");
+        }
+    }
+
+    private static DescribeBalancerResponseData measure(Admin admin, int maxMoves)
+            throws ExecutionException, InterruptedException {
+        DescribeBalancerResponseData plan =
+                admin.describeBalancer(maxMoves, CallOptions.DEFAULT).get();
+        if (plan.mode().equals("off")) {
+            throw new TerseException(
+                    "The balancer is switched off, so it plans and moves nothing.",
+                    "--mode suggest lets it plan again.");
+        }
+        return plan;
+    }
+
+    private void write(List<BalancerMove> moves) {
+        Map<TopicPartition, List<Integer>> assignment = new HashMap<>();
+        Map<TopicPartitionReplica, String> folders = new HashMap<>();
+        for (BalancerMove move : moves) {
+            assignment.put(new TopicPartition(move.topic(), move.partition()), move.to());
+            for (int i = 0; i < move.logDirs().size(); i++) {
+                if (!move.logDirs().get(i).isEmpty()) {
+                    folders.put(
+                            new TopicPartitionReplica(
+                                    move.topic(), move.partition(), move.to().get(i)),
+                            move.logDirs().get(i));
+                }
+            }
+        }
+        try {
+            Files.writeString(Path.of(options.planFile), ReassignmentFile.format(assignment, folders) + "\n");
+        } catch (IOException e) {
+            throw new TerseException("Could not write the plan: " + e);
+        }
+    }
+
+    private void confirm() {
+        if (options.throttle >= 0) {
+            out.println("The throttle is " + bytes(options.throttle) + "/s per broker.");
+        }
+        if (options.mode != null) {
+            out.println("The mode is " + BalanceReport.mode(options.mode) + ".");
+        } else if (options.pause) {
+            out.println("The balancer is paused. Its running moves finish, and no new one starts until --resume.");
+        } else if (options.resume) {
+            out.println("The balancer may start moves again.");
+        } else if (options.undrain >= 0) {
+            out.println("Broker " + options.undrain + " may get replicas again.");
+        }
+    }
+
+    private void follow(Admin admin) throws ExecutionException, InterruptedException {
+        out.println((options.execute ? "Balancing the cluster. " : "Draining broker " + options.drain + ". ")
+                + (options.noWait ? "--status shows the progress." : "Ctrl-C ends only this display, not the moves."));
+        if (options.noWait) {
+            return;
+        }
+        List<String> notes = display.follow(admin).notes();
+        report.sentences("Notes", notes);
+        // A task also ends when the balancer gives up, or when an operator changes the mode. So check the result.
+        DescribeBalancerResponseData plan = measure(admin, 1);
+        if (!options.execute) {
+            checkEmpty(admin, plan, options.drain);
+        } else if (plan.plannedMoves() > 0) {
+            out.println(
+                    "The balancer has stopped. A new plan has " + count(plan.plannedMoves(), "move") + ": see --plan.");
+        } else {
+            out.println(notes.isEmpty() ? "The cluster is balanced." : "The balancer has made all moves that it can.");
+        }
+    }
+
+    /** It does not use the metadata, which leaves out the topics that this client may not describe. */
+    private void checkEmpty(Admin admin, DescribeBalancerResponseData plan, int broker)
+            throws ExecutionException, InterruptedException {
+        if (!plan.drained().contains(broker)) {
+            throw new TerseException("Broker " + broker + " was undrained in the meantime.");
+        }
+        long staying = plan.brokers().stream()
+                .filter(each -> each.brokerId() == broker)
+                .mapToLong(each -> each.now().replicas())
+                .sum();
+        // A plan counts running moves as finished.
+        long leaving = admin.listPartitionReassignments(null).get().values().stream()
+                .filter(move -> move.removingReplicas().contains(broker))
+                .count();
+        if (staying + leaving > 0) {
+            throw new TerseException(
+                    "Broker " + broker + " still has " + count(staying + leaving, "replica")
+                            + ". Do not remove it yet.",
+                    "--plan shows what can still move, and --drain " + broker + " tries again.");
+        }
+        out.println("Broker " + broker + " has no replicas left. It can be stopped now.");
+    }
+
+    @Override
+    protected int failed(Exception failure) {
+        Throwable cause = unwrap(failure);
+        if (cause instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT) {
+            err.println("The balancer did not answer in time."
+                    + (api.getCause() == null ? "" : " " + api.getCause().getMessage()));
+        } else if (cause instanceof NoSuchFileException) {
+            err.println("There is no file " + cause.getMessage() + ".");
+        } else {
+            err.println(cause.getMessage() == null ? cause : cause.getMessage());
+        }
+        hint(cause);
+        return FAILURE;
+    }
+}

@@ -1,0 +1,120 @@
+package io.barnabas.tools.balance;
+
+import io.barnabas.cli.Choices;
+import io.barnabas.cli.GivenOptions;
+import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
+import io.barnabas.common.message.AlterBalancerRequestData;
+import io.barnabas.tools.SharedHelp;
+import picocli.CommandLine.Option;
+
+/** The options of {@code kafka-balance.sh}. */
+final class BalanceOptions {
+    private static final String[] ACTIONS = {"status", "plan", "execute", "pause", "resume", "drain", "undrain", "mode"
+    };
+
+    @Heading("Actions (choose one)")
+    @Option(names = "--status", description = "Print the mode, the running moves, and why the balancer waits.")
+    boolean status;
+
+    @Option(
+            names = "--plan",
+            description = "Print the moves that would balance the cluster, with their reasons. It moves nothing.")
+    boolean plan;
+
+    @Option(names = "--execute", description = "Balance the cluster now, and show the progress.")
+    boolean execute;
+
+    @Option(names = "--pause", description = "Start no further moves. The running ones finish.")
+    boolean pause;
+
+    @Option(names = "--resume", description = "End a pause.")
+    boolean resume;
+
+    @Option(
+            names = "--drain",
+            paramLabel = "BROKER",
+            description = "Move all replicas away from the broker with this id, give it no new ones, and show the"
+                    + " progress. The exit code is 0 when it is empty.")
+    int drain = -1;
+
+    @Option(names = "--undrain", paramLabel = "BROKER", description = "Let a drained broker get replicas again.")
+    int undrain = -1;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            completionCandidates = Modes.class,
+            description = "off: cancel the balancer's moves and plan nothing. suggest: move only for --execute and"
+                    + " --drain, as in a new cluster. on: balance without a command.")
+    String mode;
+
+    @Option(
+            names = "--throttle",
+            paramLabel = "BYTES",
+            description = "Set the bytes per second at which each broker copies replicas, also for later moves."
+                    + " Use it alone, or with --execute, --drain or --mode.")
+    long throttle = -1;
+
+    @Heading("Connection")
+    @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
+    String bootstrapServer;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    String commandConfig;
+
+    @Heading("For --plan")
+    @Option(
+            names = "--reassignment-json-file",
+            paramLabel = "FILE",
+            description = "Also write all moves to this file, for kafka-reassign-partitions.sh.")
+    String planFile;
+
+    @Heading("For --execute and --drain")
+    @Option(names = "--no-wait", description = "Return as soon as the balancer has accepted the request.")
+    boolean noWait;
+
+    /** @throws UsageException when the options do not go together. The balancer checks their values. */
+    void check(GivenOptions given) {
+        given.require("bootstrap-server");
+        if (!given.has("throttle") || !given.among(ACTIONS).isEmpty()) {
+            given.requireOne(ACTIONS);
+        }
+        given.exclude("throttle", "status", "plan", "pause", "resume", "undrain");
+        if (planFile != null && !plan) {
+            throw new UsageException(
+                    "--reassignment-json-file needs --plan",
+                    "kafka-reassign-partitions.sh --execute carries out a file.");
+        }
+        if (noWait && !execute && !given.has("drain")) {
+            throw new UsageException("--no-wait needs --execute or --drain");
+        }
+        // In the request, -1 means "no change".
+        refuseNegative(given, "drain", drain);
+        refuseNegative(given, "undrain", undrain);
+        refuseNegative(given, "throttle", throttle);
+    }
+
+    private static void refuseNegative(GivenOptions given, String option, long value) {
+        if (given.has(option) && value < 0) {
+            throw new UsageException("--" + option + " must not be negative");
+        }
+    }
+
+    AlterBalancerRequestData change() {
+        return new AlterBalancerRequestData()
+                .setMode(mode)
+                .setThrottle(throttle)
+                .setPause(pause)
+                .setResume(resume)
+                .setExecute(execute)
+                .setDrain(drain)
+                .setUndrain(undrain);
+    }
+
+    static final class Modes extends Choices {
+        Modes() {
+            super("off", "suggest", "on");
+        }
+    }
+}

@@ -1,0 +1,413 @@
+package io.barnabas.tools.balance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.message.AlterBalancerRequestData;
+import io.barnabas.common.message.AlterBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.message.DescribeClusterResponseData;
+import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
+import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
+import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.ScriptedBroker;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(30)
+class BalanceCommandTest {
+    private static final long MB = 1_000_000;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final List<ApiMessage> changes = new CopyOnWriteArrayList<>();
+
+    /** The answers to requests without a plan. After them, the balancer is idle. */
+    private final Queue<DescribeBalancerResponseData> states = new ConcurrentLinkedQueue<>();
+
+    private final DescribeBalancerResponseData plan = idle();
+    private final ListPartitionReassignmentsResponseData reassignments = new ListPartitionReassignmentsResponseData();
+    private ScriptedBroker broker;
+    private boolean terminal;
+
+    @BeforeEach
+    void start() throws IOException {
+        broker = new ScriptedBroker(Map.of(
+                ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+                reassignments,
+                ApiKeys.DESCRIBE_CLUSTER,
+                new DescribeClusterResponseData()));
+        broker.serve(ApiKeys.METADATA, request -> new MetadataResponseData()
+                .setControllerId(1)
+                .setBrokers(List.of(new MetadataResponseBroker()
+                        .setNodeId(1)
+                        .setHost("localhost")
+                        .setPort(broker.port()))));
+        broker.serve(ApiKeys.ALTER_BALANCER, request -> {
+            changes.add(request);
+            return new AlterBalancerResponseData().setBalancerId(1);
+        });
+        broker.serve(
+                ApiKeys.DESCRIBE_BALANCER,
+                request -> ((DescribeBalancerRequestData) request).plan()
+                        ? plan
+                        : Objects.requireNonNullElse(states.poll(), idle()));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        broker.close();
+    }
+
+    private int run(String words) {
+        PrintStream output = new PrintStream(out, true, UTF_8);
+        return new BalanceCommand(output, new PrintStream(err, true, UTF_8), new ProgressDisplay(output, terminal, 0))
+                .run(("--bootstrap-server " + broker.address() + " " + words).split(" "));
+    }
+
+    private String out() {
+        return out.toString(UTF_8);
+    }
+
+    private String firstError() {
+        return err.toString(UTF_8).lines().findFirst().orElse("");
+    }
+
+    private static DescribeBalancerResponseData idle() {
+        return new DescribeBalancerResponseData()
+                .setBalancerId(1)
+                .setMode("suggest")
+                .setTask("none")
+                .setThrottle(20 * MB);
+    }
+
+    private static DescribeBalancerResponseData busy(int moves) {
+        return idle().setTask("balance")
+                .setRemainingMoves(moves)
+                .setRemainingBytes(moves * 40L * MB)
+                .setRemainingMs(moves * 2000L);
+    }
+
+    private static BalancerMove move(int partition) {
+        return new BalancerMove()
+                .setTopic("orders")
+                .setPartition(partition)
+                .setFrom(List.of(1, 3))
+                .setTo(List.of(1, 2))
+                .setLogDirs(List.of("", "/data"))
+                .setBytes(40 * MB)
+                .setExpectedMs(2000)
+                .setReason("broker 3 is drained");
+    }
+
+    private static BalancerBroker broker(int id, int replicas, int replicasAfter) {
+        return new BalancerBroker()
+                .setBrokerId(id)
+                .setState("up")
+                .setNow(new BalancerLoad().setReplicas(replicas).setBytes(replicas * 40L * MB))
+                .setAfter(new BalancerLoad().setReplicas(replicasAfter).setBytes(replicasAfter * 40L * MB));
+    }
+
+    @Test
+    void shouldPrintTheStatus() {
+        states.add(busy(3).setDrained(List.of(3))
+                .setRunning(List.of(move(0).setCopiedBytes(10 * MB), move(1).setStalledMs(120_000)))
+                .setWaiting(List.of("Broker 2 is down."))
+                .setNotes(List.of("A volume stays full.")));
+
+        assertEquals(0, run("--status"));
+
+        assertEquals(
+                """
+                Mode:      suggest (it moves only for --execute and --drain)
+                Paused:    no
+                Runs on:   broker 1
+                Throttle:  20 MB/s per broker
+                Drained:   3
+                Task:      balance
+                Remaining: 3 moves, 120 MB to copy, about 6 s
+
+                PARTITION  REPLICAS    SIZE   COPIED                 REASON
+                orders-0   1,3 -> 1,2  40 MB  25%                    broker 3 is drained
+                orders-1   1,3 -> 1,2  40 MB  0%, stalled for 2 min  broker 3 is drained
+
+                Waiting:
+                  Broker 2 is down.
+
+                Notes:
+                  A volume stays full.
+                """,
+                out());
+    }
+
+    @Test
+    void shouldPrintThePlan() {
+        BalancerLogDir dir = new BalancerLogDir()
+                .setPath("/data")
+                .setTotalBytes(1000 * MB)
+                .setUsableBytes(900 * MB)
+                .setBytesAfter(40 * MB);
+        plan.setDrained(List.of(3))
+                .setBrokers(List.of(broker(2, 0, 1).setRack("b").setLogDirs(List.of(dir)), broker(3, 1, 0)))
+                .setPlanned(List.of(
+                        move(0),
+                        move(1).setFrom(List.of(1, 2)).setReason("a volume is full"),
+                        move(2).setFrom(List.of(2, 1))
+                                .setLogDirs(List.of("", ""))
+                                .setBytes(0)
+                                .setReason("broker 2 leads more")))
+                .setPlannedMoves(3)
+                .setPlannedBytes(80 * MB)
+                .setPlannedMs(4000);
+
+        assertEquals(0, run("--plan"));
+
+        assertEquals(
+                """
+                The load now -> after the plan:
+
+                BROKER  RACK  STATE        SIZE          REPLICAS  LEADERS  WRITES
+                2       b     up           0 B -> 40 MB  0 -> 1    0        0 B/s
+                3       -     up, drained  40 MB -> 0 B  1 -> 0    0        0 B/s
+
+                BROKER  LOG-DIR  SIZE          VOLUME
+                2       /data    0 B -> 40 MB  10% of 1 GB used
+
+                PARTITION  REPLICAS    SIZE   TIME  REASON
+                orders-0   1,3 -> 1,2  40 MB  2 s   broker 3 is drained
+                orders-1   1,2         40 MB  2 s   a volume is full (to /data on broker 2)
+                orders-2   2,1 -> 1,2  -      -     broker 2 leads more
+
+                Total: 3 moves, 80 MB to copy, about 4 s at 20 MB/s per broker.
+                """,
+                out());
+        assertEquals(List.of(), changes);
+    }
+
+    @Test
+    void shouldWriteMoreMovesThanItPrintsAndSayWhatIsMissing(@TempDir Path folder) throws IOException {
+        // Given
+        Path file = folder.resolve("plan.json");
+        List<BalancerMove> moves =
+                IntStream.range(0, 70).mapToObj(BalanceCommandTest::move).toList();
+        broker.serve(ApiKeys.DESCRIBE_BALANCER, request -> plan.setPlannedMoves(70)
+                .setPlanned(moves.subList(0, Math.min(60, ((DescribeBalancerRequestData) request).maxMoves()))));
+
+        // When
+        assertEquals(0, run("--plan --reassignment-json-file " + file));
+
+        // Then
+        assertTrue(out().contains("drained\n... and 20 more\n"), out());
+        assertTrue(out().contains("Wrote 60 moves to " + file + ".\nThe other 10 do not fit"), out());
+        String json = Files.readString(file);
+        assertTrue(json.endsWith("\"partition\":59,\"replicas\":[1,2],\"log_dirs\":[\"any\",\"/data\"]}]}\n"), json);
+    }
+
+    @Test
+    void shouldPrintFewLinesWithoutATerminal() {
+        states.addAll(Collections.nCopies(15, busy(4)));
+        states.addAll(List.of(busy(3), busy(2)));
+        states.addAll(Collections.nCopies(25, busy(1).setWaiting(List.of("Broker 2 is down.", "It is paused."))));
+
+        assertEquals(0, run("--execute"));
+
+        assertEquals(
+                """
+                Balancing the cluster. Ctrl-C ends only this display, not the moves.
+                0%, left: 4 moves, 160 MB to copy, about 8 s
+                25%, left: 3 moves, 120 MB to copy, about 6 s
+                75%, left: 1 move, 40 MB to copy, about 2 s
+                Waiting: Broker 2 is down.
+                Waiting: It is paused.
+                The cluster is balanced.
+                """,
+                out());
+    }
+
+    @Test
+    void shouldRedrawOneLineOnATerminal() {
+        terminal = true;
+        states.addAll(List.of(busy(0), busy(4), busy(2)));
+
+        assertEquals(0, run("--execute"));
+
+        assertEquals(
+                List.of(
+                        "Measuring the cluster...",
+                        "[....................] 0%, left: 4 moves, 160 MB to copy, about 8 s",
+                        "[##########..........] 50%, left: 2 moves, 80 MB to copy, about 4 s",
+                        " ".repeat(67),
+                        "The cluster is balanced.\n"),
+                List.of(out().split("\r")).subList(1, 6));
+    }
+
+    @Test
+    void shouldGoOnWhileTheOnlyBarnabasBrokerRestarts() {
+        states.add(idle().setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
+
+        assertEquals(0, run("--execute"));
+
+        assertTrue(out().contains("Waiting: No balancer answers."), out());
+    }
+
+    @Test
+    void shouldGiveUpIfNoBalancerComesBack() {
+        states.addAll(Collections.nCopies(300, idle().setErrorCode(Errors.UNSUPPORTED_VERSION.code())));
+
+        assertEquals(1, run("--execute"));
+
+        assertEquals("No balancer has answered for a long time.", firstError());
+    }
+
+    @Test
+    void shouldNotCallAClusterBalancedIfGoalsWereMissed() {
+        states.add(idle().setNotes(List.of("A volume stays full.")));
+
+        assertEquals(0, run("--execute"));
+
+        assertTrue(out().contains("  A volume stays full.\n"), out());
+        assertFalse(out().contains("is balanced"), out());
+    }
+
+    @Test
+    void shouldFailIfTheBalancerIsSwitchedOffMeanwhile() {
+        states.add(busy(1).setMode("off"));
+        plan.setMode("off");
+
+        assertEquals(1, run("--drain 3"));
+
+        assertTrue(out().contains("switched off, and cancels its moves"), out());
+        assertEquals("The balancer is switched off, so it plans and moves nothing.", firstError());
+    }
+
+    @Test
+    void shouldSayThatAnEmptyBrokerCanBeStopped() {
+        plan.setDrained(List.of(3)).setBrokers(List.of(broker(2, 5, 5), broker(3, 0, 0)));
+
+        assertEquals(0, run("--drain 3"));
+
+        assertTrue(out().endsWith("Broker 3 has no replicas left. It can be stopped now.\n"), out());
+    }
+
+    @Test
+    void shouldFailADrainThatLeavesReplicas() {
+        plan.setDrained(List.of(3)).setBrokers(List.of(broker(3, 2, 0)));
+
+        assertEquals(1, run("--drain 3"));
+
+        assertEquals("Broker 3 still has 2 replicas. Do not remove it yet.", firstError());
+    }
+
+    @Test
+    void shouldFailADrainWhileAnOperatorsMoveStillNeedsTheBroker() {
+        plan.setDrained(List.of(3)).setBrokers(List.of(broker(3, 0, 0)));
+        reassignments
+                .topics()
+                .add(new OngoingTopicReassignment()
+                        .setName("orders")
+                        .setPartitions(List.of(new OngoingPartitionReassignment().setRemovingReplicas(List.of(3)))));
+
+        assertEquals(1, run("--drain 3"));
+
+        assertEquals("Broker 3 still has 1 replica. Do not remove it yet.", firstError());
+    }
+
+    @Test
+    void shouldFailADrainThatWasUndone() {
+        assertEquals(1, run("--drain 3"));
+
+        assertEquals("Broker 3 was undrained in the meantime.", firstError());
+    }
+
+    @Test
+    void shouldSendEachChangeAndNotWait() {
+        states.add(busy(1));
+
+        for (String words : List.of(
+                "--pause",
+                "--resume",
+                "--undrain 0",
+                "--throttle 5000",
+                "--mode on --throttle 6000",
+                "--drain 0 --no-wait",
+                "--execute --no-wait")) {
+            assertEquals(0, run(words), words);
+        }
+
+        assertEquals(
+                List.of(
+                                new AlterBalancerRequestData().setPause(true),
+                                new AlterBalancerRequestData().setResume(true),
+                                new AlterBalancerRequestData().setUndrain(0),
+                                new AlterBalancerRequestData().setThrottle(5000),
+                                new AlterBalancerRequestData().setMode("on").setThrottle(6000),
+                                new AlterBalancerRequestData().setDrain(0),
+                                new AlterBalancerRequestData().setExecute(true))
+                        .toString(),
+                changes.toString());
+        assertEquals(1, states.size());
+    }
+
+    @Test
+    void shouldPrintARefusalInOneLine() {
+        broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData()
+                .setErrorCode(Errors.INVALID_REQUEST.code())
+                .setErrorMessage("Too few brokers would be left."));
+
+        assertEquals(1, run("--drain 3"));
+
+        assertEquals("Too few brokers would be left.\n", err.toString(UTF_8));
+        assertEquals("", out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            --no-wait | One of --status,
+            --pause --resume | Option "[pause]" can't be used with option "[resume]"
+            --plan --throttle 5000 | Option "[throttle]" can't be used with option "[plan]"
+            --execute --reassignment-json-file a | --reassignment-json-file needs --plan
+            --status --no-wait | --no-wait needs --execute or --drain
+            --drain -1 | --drain must not be negative
+            --undrain -1 | --undrain must not be negative
+            --throttle -1 | --throttle must not be negative
+            """)
+    void shouldRefuseMistakesInTheCommandLine(String words, String message) {
+        assertEquals(1, run(words));
+
+        assertTrue(firstError().startsWith(message), firstError());
+        assertEquals(List.of(), changes);
+    }
+}
