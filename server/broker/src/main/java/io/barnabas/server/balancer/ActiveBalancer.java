@@ -191,6 +191,8 @@ final class ActiveBalancer {
         Plan plan = plan(survey, task == Task.DRAIN ? EnumSet.of(Goal.DRAIN) : EnumSet.allOf(Goal.class));
         begun = isBegun() && !survey.obstacles().isEmpty();
         notes = Reports.notesOf(survey, plan);
+        // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
+        preview = null;
         obstacles = survey.obstacles();
         runner.enqueue(plan.moves(), survey.operatorsCopies());
         planned = !plan.moves().isEmpty() || runner.isMoving();
