@@ -1,5 +1,6 @@
 # Alerts for Kafka clusters. The names of the metrics are those of jmx_exporter's Kafka configuration, so most rules also
-# work for Apache Kafka's brokers. Rules for lag, disks, certificates and stored state need metrics that only Barnabas has.
+# work for Apache Kafka's brokers. Rules for lag, disks, certificates, stored state and the balancer need
+# metrics that only Barnabas has.
 #
 # critical: records cannot be written or read, or will be lost. warning: act today.
 groups:
@@ -80,6 +81,16 @@ groups:
           description: >-
             Permissions, passwords or tokens that were revoked since then may still work there, and changed settings may not
             apply. Check the broker's connection to ZooKeeper. If it is connected, "Could not update" in logs/server.log has the cause.
+
+      - alert: KafkaBalancerMoveStalled
+        expr: kafka_server_balancer_maxstalledms / 1000 > 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A move of the balancer has made no progress for {{ $value | humanizeDuration }}"
+          description: >-
+            The partition keeps its old replicas until the new ones are in sync. Check that the brokers of the move run and have
+            free space, and that no throttle of your own is below the partition's write rate. To list the moves:
+            bin/kafka-balance.sh --bootstrap-server HOST:9092 --status
 
   - name: kafka-disks
     rules:
