@@ -17,6 +17,7 @@
         <tr>
           <td>
             <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<small>${broker.role()}</small>@endif
+            @if(page.drained().contains(broker.id()))<mark>drained</mark>@endif
             @if(!broker.isRunning())
               <mark class="bad">not running</mark>
             @endif

@@ -59,9 +59,12 @@ final class BrokerSite implements Site {
         }
     }
 
-    /** Previews ask the controller and displace other previews. Downloads take a place, and are logged with the user's name. */
+    /**
+     * Previews ask the controller and displace other previews. Downloads take a place, and are logged with the user's name. A plan
+     * measures all partitions.
+     */
     private static boolean startsWork(Request request) {
-        return request.path().startsWith("/actions/") || request.isTrue("download");
+        return request.path().startsWith("/actions/") || request.isTrue("download") || request.isTrue("plan");
     }
 
     private static void handleChange(Site change, Request request, Consumer<Response> reply) {

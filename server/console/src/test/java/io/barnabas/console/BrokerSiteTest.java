@@ -73,11 +73,17 @@ class BrokerSiteTest {
     @CsvSource({
         "/actions/topic, cross-site, 403",
         "/messages, same-site, 403",
+        "/balance, cross-site, 403",
         "/messages, none, 200",
         "/actions/topic, same-origin, 200"
     })
-    void shouldNotLetForeignPagesStartPreviewsOrDownloads(String path, String from, int expected) {
-        Map<String, List<String>> query = path.equals("/messages") ? Map.of("download", List.of("true")) : Map.of();
+    void shouldNotLetForeignPagesStartPreviewsDownloadsOrPlans(String path, String from, int expected) {
+        Map<String, List<String>> query =
+                switch (path) {
+                    case "/messages" -> Map.of("download", List.of("true"));
+                    case "/balance" -> Map.of("plan", List.of("true"));
+                    default -> Map.of();
+                };
         Map<String, String> headers = Map.of("Host", "broker1", "Sec-Fetch-Site", from);
         List<Integer> statuses = new ArrayList<>();
 

@@ -21,11 +21,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
-    private static final int TIMEOUT_MS = 5_000;
+    private static final int DEFAULT_TIMEOUT_MS = 5_000;
     /** A broker that has not answered in time is not asked again for this long. */
     private static final long PAUSE_MS = 10_000;
 
     private final IntFunction<BrokerLink> links;
+    private final int timeoutMs;
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
 
     /** A broker, and the newest version of each API that it knows. */
@@ -33,7 +34,13 @@ public final class BrokerClient implements AutoCloseable {
 
     /** @param links opens a link to the broker with that id, or returns null if it is not known to be alive */
     public BrokerClient(IntFunction<BrokerLink> links) {
+        this(links, DEFAULT_TIMEOUT_MS);
+    }
+
+    /** @param timeoutMs the time for each answer, instead of five seconds */
+    public BrokerClient(IntFunction<BrokerLink> links, int timeoutMs) {
         this.links = links;
+        this.timeoutMs = timeoutMs;
     }
 
     /** Waits for the result of {@link #send}, at most for some seconds. Returns null if the broker has not answered. */
@@ -52,7 +59,7 @@ public final class BrokerClient implements AutoCloseable {
      *
      * @param maxVersion the newest version that the request was made for
      * @param reader makes the result from the response. It must not keep records of the response, and must not block
-     * @return fails with a {@link LinkException} if there is no answer within five seconds
+     * @return fails with a {@link LinkException} if there is no answer in time
      */
     @SuppressWarnings("unchecked")
     public <T extends ApiMessage, R> CompletableFuture<R> send(
@@ -115,10 +122,10 @@ public final class BrokerClient implements AutoCloseable {
         }));
     }
 
-    private static <R> CompletableFuture<R> send(
+    private <R> CompletableFuture<R> send(
             BrokerLink link, ApiMessage request, short version, Function<ApiMessage, R> reader) {
         CompletableFuture<R> result = new CompletableFuture<>();
-        link.send(request, version, TIMEOUT_MS, new ResponseHandler() {
+        link.send(request, version, timeoutMs, new ResponseHandler() {
             @Override
             public void onResponse(ApiMessage response, Runnable release) {
                 try {

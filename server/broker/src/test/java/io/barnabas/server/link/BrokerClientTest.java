@@ -29,6 +29,7 @@ class BrokerClientTest {
 
     private short knownVersion = 3;
     private int lastVersion;
+    private int lastTimeoutMs;
 
     @AfterEach
     void stop() {
@@ -65,6 +66,7 @@ class BrokerClientTest {
                         () -> {});
             } else {
                 lastVersion = version;
+                lastTimeoutMs = timeoutMs;
                 handler.onResponse(new ListGroupsResponseData(), () -> {});
             }
         }
@@ -87,6 +89,14 @@ class BrokerClientTest {
         knownVersion = 9;
         ask(BROKER + 10);
         assertEquals(4, lastVersion);
+    }
+
+    @Test
+    void shouldWaitAsLongAsItsOwnerAllows() {
+        ask(BROKER);
+        assertEquals(5_000, lastTimeoutMs);
+        BrokerClient.await(new BrokerClient(this::open, 25_000).send(BROKER, new ListGroupsRequestData(), 4, r -> r));
+        assertEquals(25_000, lastTimeoutMs);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.barnabas.console.brokers;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.PartitionSurvey;
@@ -31,6 +32,7 @@ public final class BrokersPage implements Page {
     private static final int ZOOKEEPER_TIMEOUT_MS = 2_000;
 
     private final BrokerView broker;
+    private final BalancerClient balancer;
     private final Disks disks;
     private final Consoles consoles;
     private final Reassignments reassignments;
@@ -58,6 +60,7 @@ public final class BrokersPage implements Page {
     /**
      * The content of the page.
      *
+     * @param drained the brokers that the balancer keeps empty
      * @param moves null if the controller does not answer
      * @param moveCount all moves. Only the first ones are shown
      * @param clients connections of this broker
@@ -67,6 +70,7 @@ public final class BrokersPage implements Page {
     public record Brokers(
             int self,
             List<BrokerRow> brokers,
+            List<Integer> drained,
             List<Move> moves,
             int moveCount,
             List<ClientConnections> clients,
@@ -75,8 +79,15 @@ public final class BrokersPage implements Page {
             List<ZooKeeperRoles.Server> zooKeeper,
             long nowMs) {}
 
-    public BrokersPage(BrokerView broker, BrokerClient brokers, Disks disks, ReplicaSizes sizes, Templates templates) {
+    public BrokersPage(
+            BrokerView broker,
+            BrokerClient brokers,
+            BalancerClient balancer,
+            Disks disks,
+            ReplicaSizes sizes,
+            Templates templates) {
         this.broker = broker;
+        this.balancer = balancer;
         this.disks = disks;
         this.consoles = new Consoles(brokers, broker.brokerId());
         this.reassignments = new Reassignments(brokers, sizes);
@@ -94,6 +105,7 @@ public final class BrokersPage implements Page {
                 new Brokers(
                         broker.brokerId(),
                         rows(metadata, request.tls() == null ? "http://" : "https://"),
+                        balancer.status().drained(),
                         moves == null
                                 ? null
                                 : moves.first().stream()

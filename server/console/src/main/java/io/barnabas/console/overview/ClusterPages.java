@@ -1,6 +1,8 @@
 package io.barnabas.console.overview;
 
+import io.barnabas.console.balance.BalancePage;
 import io.barnabas.console.brokers.BrokersPage;
+import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
@@ -8,6 +10,7 @@ import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.history.GraphsPage;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.Sampler;
+import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;
@@ -15,9 +18,11 @@ import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The pages about the cluster as a whole, and the history that they show. */
 public final class ClusterPages implements AutoCloseable {
+    private final BalancerClient balancer;
     private final Sampler sampler;
     private final Map<String, Page> pages;
 
@@ -32,10 +37,16 @@ public final class ClusterPages implements AutoCloseable {
         Disks disks = new Disks(brokers);
         ReplicaSizes sizes = new ReplicaSizes(brokers, broker.broker().metadataCache()::image);
         TopicSettings settings = new TopicSettings(brokers, broker.brokerId());
+        this.balancer = new BalancerClient(id -> broker.broker().openLink(id, "console"), broker.brokerId());
+        Supplier<Commands> commands = () -> Commands.of(
+                broker.config().listeners(),
+                broker.broker().metadataCache().image().brokers().get(broker.brokerId()));
         this.pages = Map.of(
-                Section.OVERVIEW.path(), new OverviewPage(broker, brokers, disks, settings, groups, history, templates),
+                Section.OVERVIEW.path(),
+                        new OverviewPage(broker, brokers, balancer, disks, settings, groups, history, templates),
+                Section.BALANCE.path(), new BalancePage(balancer, commands, broker.brokerId(), templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
-                Section.BROKERS.path(), new BrokersPage(broker, brokers, disks, sizes, templates));
+                Section.BROKERS.path(), new BrokersPage(broker, brokers, balancer, disks, sizes, templates));
         this.sampler = new Sampler(broker, brokers, offsets, groups, history);
         sampler.start();
     }
@@ -45,9 +56,10 @@ public final class ClusterPages implements AutoCloseable {
         return pages;
     }
 
-    /** Ends the history. */
+    /** Ends the history, and closes the links to the balancer. */
     @Override
     public void close() {
         sampler.close();
+        balancer.close();
     }
 }

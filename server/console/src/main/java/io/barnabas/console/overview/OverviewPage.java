@@ -2,9 +2,11 @@ package io.barnabas.console.overview;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.TopicSettings;
@@ -36,6 +38,7 @@ public final class OverviewPage implements Page {
 
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
+    private final BalancerClient balancer;
     private final Disks disks;
     private final TopicSettings settings;
     private final ClusterGroups groups;
@@ -55,6 +58,7 @@ public final class OverviewPage implements Page {
     public OverviewPage(
             BrokerView broker,
             BrokerClient brokers,
+            BalancerClient balancer,
             Disks disks,
             TopicSettings settings,
             ClusterGroups groups,
@@ -62,6 +66,7 @@ public final class OverviewPage implements Page {
             Templates templates) {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
+        this.balancer = balancer;
         this.disks = disks;
         this.settings = settings;
         this.groups = groups;
@@ -137,6 +142,7 @@ public final class OverviewPage implements Page {
                 this::minInSync,
                 leaderless));
         problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
+        problems.addAll(stalledMoves(balancer.status().running(), commands));
         problems.addAll(GroupProblems.find(
                 history.graph(
                         Measure.GROUP_LAG,
@@ -146,6 +152,18 @@ public final class OverviewPage implements Page {
                 commands));
         problems.sort(Comparator.comparing(Problem::isSevere).reversed());
         return problems;
+    }
+
+    static List<Problem> stalledMoves(List<BalancerMove> running, Commands commands) {
+        long stalled = running.stream().filter(BalancerClient::isStalled).count();
+        return stalled == 0
+                ? List.of()
+                : List.of(new Problem(
+                        false,
+                        "No progress in " + Format.count(stalled, "move") + " of the balancer",
+                        "The old replicas stay until the new ones are in sync. Check that the brokers of the moves run and"
+                                + " have free space. The page Balance lists the moves, and so does this command:",
+                        commands.of("kafka-balance", "--status")));
     }
 
     /** How many replicas of a topic must be in sync for producers with acks=all. 0 if it is not known. */

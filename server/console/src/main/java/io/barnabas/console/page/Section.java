@@ -7,6 +7,7 @@ public enum Section {
     GROUPS("Consumer groups", "/groups"),
     GRAPHS("Graphs", "/graphs"),
     BROKERS("Brokers", "/brokers"),
+    BALANCE("Balance", "/balance"),
     SETTINGS("Settings", "/settings"),
     SCHEMAS("Schemas", "/schemas"),
     CONNECTORS("Connectors", "/connectors"),

@@ -81,6 +81,7 @@ class ConsoleActionsIT {
             start();
 
             produceAndSendAgain();
+            showThePlanOfTheBalancer();
             changeSettings();
             deleteGroup();
             extendEmptyAndDelete();
@@ -165,6 +166,20 @@ class ConsoleActionsIT {
                 403,
                 send("alice", "/actions/produce", "topic=orders", "Sec-Fetch-Site", "cross-site")
                         .statusCode());
+    }
+
+    /** It is no action, but needs a cluster with a broker of each kind. */
+    private void showThePlanOfTheBalancer() {
+        String[] page = {""};
+        Await.until(
+                "the plan has the disk of Apache's broker",
+                LIMIT,
+                () -> {
+                    page[0] = send("bob", "/balance?plan=true", null).body();
+                    return page[0].contains(cluster.broker(2).dataDir().toString());
+                },
+                () -> page[0]);
+        assertTrue(page[0].contains("<dd>Broker 1</dd>"), page[0]);
     }
 
     private void changeSettings() throws Exception {

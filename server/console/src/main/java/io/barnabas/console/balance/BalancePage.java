@@ -1,0 +1,96 @@
+package io.barnabas.console.balance;
+
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.BalancerClient;
+import io.barnabas.console.page.Commands;
+import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Page;
+import io.barnabas.console.page.Section;
+import io.barnabas.console.page.Slice;
+import io.barnabas.console.page.Templates;
+import io.barnabas.http.Request;
+import io.barnabas.http.Response;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The state of the balancer, and with {@code plan=true} its plan. A plan takes seconds, so the browser shows the state first, and
+ * renews it more often.
+ */
+public final class BalancePage implements Page {
+    /** Leaves threads for the other pages while the balancer is slow. */
+    private final Semaphore plans = new Semaphore(2);
+
+    private final BalancerClient balancer;
+    private final Supplier<Commands> commands;
+    private final int brokerId;
+    private final Templates templates;
+
+    /**
+     * The content of the page.
+     *
+     * @param plan null if the balancer was not asked for one
+     * @param running the first running moves that the user may see. The lists of the responses have all topics
+     * @param planned the same for the planned moves
+     */
+    public record Balance(
+            DescribeBalancerResponseData status,
+            DescribeBalancerResponseData plan,
+            List<BalancerMove> running,
+            List<BalancerMove> planned,
+            Commands commands) {
+        /** The command of the balancer with these arguments. */
+        public String command(String arguments) {
+            return commands.of("kafka-balance", arguments);
+        }
+    }
+
+    public BalancePage(BalancerClient balancer, Supplier<Commands> commands, int brokerId, Templates templates) {
+        this.balancer = balancer;
+        this.commands = commands;
+        this.brokerId = brokerId;
+        this.templates = templates;
+    }
+
+    @Override
+    public Response show(Request request, User user) {
+        DescribeBalancerResponseData plan = request.isTrue("plan") ? plan() : null;
+        DescribeBalancerResponseData status = balancer.status();
+        Stream<BalancerMove> stalledFirst =
+                status.running().stream().sorted(Comparator.comparing(move -> !BalancerClient.isStalled(move)));
+        return templates.render(
+                "balance",
+                new Frame("Balance", Section.BALANCE, user, brokerId),
+                new Balance(
+                        status,
+                        plan,
+                        visible(stalledFirst, user),
+                        plan == null ? List.of() : visible(plan.planned().stream(), user),
+                        commands.get()));
+    }
+
+    private DescribeBalancerResponseData plan() {
+        if (!plans.tryAcquire()) {
+            return new DescribeBalancerResponseData()
+                    .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
+                    .setErrorMessage("Two other pages are waiting for a plan. Try again in some seconds.");
+        }
+        try {
+            return balancer.plan(Slice.ROWS);
+        } finally {
+            plans.release();
+        }
+    }
+
+    private static List<BalancerMove> visible(Stream<BalancerMove> moves, User user) {
+        return moves.filter(move -> user.maySeeTopic(move.topic()))
+                .limit(Slice.ROWS)
+                .toList();
+    }
+}

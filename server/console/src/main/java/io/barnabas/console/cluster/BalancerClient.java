@@ -1,0 +1,77 @@
+package io.barnabas.console.cluster;
+
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.link.BrokerLink;
+import java.util.function.IntFunction;
+
+/**
+ * Asks the balancer, on whichever broker it runs. Its methods block. They never return null: without an answer, the response has
+ * an error, a sentence for the user, and empty lists. Thread-safe.
+ */
+public final class BalancerClient implements AutoCloseable {
+    /** Shorter pauses are normal for a throttled copy. */
+    private static final long STALLED_MS = 60_000;
+    /** The balancer answers within 20 s. */
+    private static final int PLAN_TIMEOUT_MS = 25_000;
+
+    // A link delivers its responses in order, and pauses after a time-out. So a slow plan must not share one.
+    private final BrokerClient forStatus;
+    private final BrokerClient forPlans;
+    private final int self;
+
+    /** @param self this broker. It knows where the balancer runs, and Apache's brokers do not */
+    public BalancerClient(IntFunction<BrokerLink> links, int self) {
+        this.forStatus = new BrokerClient(links);
+        this.forPlans = new BrokerClient(links, PLAN_TIMEOUT_MS);
+        this.self = self;
+    }
+
+    /** Whether a running move has made no progress for so long that an operator should look at it. */
+    public static boolean isStalled(BalancerMove move) {
+        return move.stalledMs() >= STALLED_MS;
+    }
+
+    /** The state and the running moves. This causes no work. */
+    public DescribeBalancerResponseData status() {
+        return ask(new DescribeBalancerRequestData());
+    }
+
+    /** Makes the balancer measure the cluster and plan, which can take 20 s. */
+    public DescribeBalancerResponseData plan(int maxMoves) {
+        return ask(new DescribeBalancerRequestData().setPlan(true).setMaxMoves(maxMoves));
+    }
+
+    private DescribeBalancerResponseData ask(DescribeBalancerRequestData request) {
+        DescribeBalancerResponseData response = send(self, request);
+        if (response.errorCode() == Errors.NOT_CONTROLLER.code() && response.balancerId() >= 0) {
+            response = send(response.balancerId(), request);
+        }
+        if (response.errorCode() == Errors.NOT_CONTROLLER.code()) {
+            response.setErrorMessage("No broker runs the balancer at the moment. The brokers elect one in ZooKeeper.");
+        } else if (response.errorCode() != Errors.NONE.code() && response.errorMessage() == null) {
+            response.setErrorMessage("The balancer answers with " + Errors.forCode(response.errorCode()) + ".");
+        }
+        return response;
+    }
+
+    private DescribeBalancerResponseData send(int brokerId, DescribeBalancerRequestData request) {
+        BrokerClient brokers = request.plan() ? forPlans : forStatus;
+        DescribeBalancerResponseData response =
+                BrokerClient.await(brokers.send(brokerId, request, 0, (DescribeBalancerResponseData read) -> read));
+        return response != null
+                ? response
+                : new DescribeBalancerResponseData()
+                        .setErrorCode(Errors.BROKER_NOT_AVAILABLE.code())
+                        .setErrorMessage("The balancer's state is not known: broker " + brokerId + " does not answer.");
+    }
+
+    @Override
+    public void close() {
+        forStatus.close();
+        forPlans.close();
+    }
+}

@@ -1,0 +1,55 @@
+@import io.barnabas.console.balance.BalancePage.Balance
+@import io.barnabas.console.page.Format
+@import io.barnabas.console.page.Frame
+@param Frame frame
+@param Balance page
+!{var status = page.status();}
+@template.layout(frame = frame, content = @`
+  <section id="live" hx-get="/balance" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    <h1>Balance</h1>
+    @if(status.errorCode() != 0)
+      <p role="alert">${status.errorMessage()}</p>
+    @else
+      <dl class="facts">
+        <div><dt>Mode</dt><dd>${status.mode()} <small>@if(status.paused())<mark>paused</mark>@endif</small></dd></div>
+        <div><dt>Balancer</dt><dd>Broker ${status.balancerId()}</dd></div>
+        <div><dt>Throttle</dt><dd>${Format.bytes(status.throttle())}/s <small>per broker</small></dd></div>
+        <div><dt>Task</dt><dd>
+          ${status.task()}
+          @if(status.remainingMoves() > 0)
+            <small>${Format.count(status.remainingMoves(), "move")} left: ${Format.bytes(status.remainingBytes())}, about ${Format.duration(status.remainingMs())}</small>
+          @endif
+        </dd></div>
+      </dl>
+      @if(status.mode().equals("off"))
+        <p>The balancer is off. It plans nothing and moves nothing. To see its suggestions:</p>
+        <pre><code>${page.command("--mode suggest")}</code></pre>
+      @elseif(status.paused())
+        <p>Running moves finish, and no new one starts. To continue:</p>
+        <pre><code>${page.command("--resume")}</code></pre>
+      @elseif(!status.task().equals("none"))
+        <p>To start no further moves:</p>
+        <pre><code>${page.command("--pause")}</code></pre>
+      @endif
+      @for(var reason : status.waiting())
+        <p><mark>Waiting</mark> ${reason}</p>
+      @endfor
+      @if(!status.running().isEmpty())
+        <h2>Running moves</h2>
+        @template.moves(moves = page.running(), total = status.running().size(), areRunning = true)
+      @endif
+    @endif
+  </section>
+  !{boolean canPlan = status.errorCode() == 0 && !status.mode().equals("off");}
+  <section id="plan" hx-get="/balance?plan=true" hx-trigger="${canPlan && page.plan() == null ? "load, every 5s" : "every 30s"}" hx-select="#plan" hx-swap="outerHTML">
+    @if(canPlan)
+      @if(page.plan() == null)
+        <p>Measuring the cluster for <a href="/balance?plan=true">a plan</a> takes some seconds.</p>
+      @elseif(page.plan().errorCode() != 0)
+        <p role="alert">There is no plan. ${page.plan().errorMessage()}</p>
+      @else
+        @template.plan(page = page)
+      @endif
+    @endif
+  </section>
+`)
