@@ -21,8 +21,7 @@ final class Leveller<B> {
 
     private final List<B> members;
     private final ToLongFunction<B> load;
-    private final String more;
-    private final String less;
+    private final String what;
     private final double mean;
     private final double trigger;
 
@@ -56,13 +55,12 @@ final class Leveller<B> {
     /**
      * @param members all that count for the mean
      * @param floor smaller distances from the mean never count
-     * @param more how a load above the mean is called after a percentage, such as "more bytes"
+     * @param what the name of the load, such as "bytes"
      */
-    Leveller(List<B> members, ToLongFunction<B> load, long floor, String more, String less) {
+    Leveller(List<B> members, ToLongFunction<B> load, long floor, String what) {
         this.members = members;
         this.load = load;
-        this.more = more;
-        this.less = less;
+        this.what = what;
         this.mean = members.stream().mapToLong(load).average().orElse(0);
         this.trigger = Math.max(TRIGGER_SHARE * mean, (double) floor);
     }
@@ -84,8 +82,11 @@ final class Leveller<B> {
     /** A clause such as "broker 1 has 33 % more bytes than the mean". */
     String describe(B member) {
         double distance = load.applyAsLong(member) - mean;
-        return member + " has " + Math.round(100 * Math.abs(distance) / mean) + " % " + (distance > 0 ? more : less)
-                + " than the mean";
+        if (distance == -mean) {
+            return member + " has no " + what;
+        }
+        return member + " has " + Math.round(100 * Math.abs(distance) / mean) + " % "
+                + (distance > 0 ? "more " : "fewer ") + what + " than the mean";
     }
 
     /** Whether there is work for {@link #level}. If it has begun earlier, it goes on until the band is reached. */

@@ -140,16 +140,15 @@ public final class Planner {
     }
 
     private Leveller<Host> bytes() {
-        return new Leveller<>(members, host -> host.bytes, options.minBytes(), "more bytes", "fewer bytes");
+        return new Leveller<>(members, host -> host.bytes, options.minBytes(), "bytes");
     }
 
     private Leveller<Host> writeRates() {
-        return new Leveller<>(
-                members, host -> host.writeRate, MIN_WRITE_RATE, "more writes to lead", "fewer writes to lead");
+        return new Leveller<>(members, host -> host.writeRate, MIN_WRITE_RATE, "writes to lead");
     }
 
     private Leveller<Host> replicas() {
-        return new Leveller<>(members, host -> host.parts.size(), MIN_REPLICAS, "more replicas", "fewer replicas");
+        return new Leveller<>(members, host -> host.parts.size(), MIN_REPLICAS, "replicas");
     }
 
     private boolean levelBytes(double ceiling) {
@@ -189,8 +188,7 @@ public final class Planner {
     }
 
     private boolean levelDisks(Host host, double ceiling) {
-        Leveller<Disk> bytes =
-                new Leveller<>(host.disks, disk -> disk.bytes, options.minBytes(), "more bytes", "fewer bytes");
+        Leveller<Disk> bytes = new Leveller<>(host.disks, disk -> disk.bytes, options.minBytes(), "bytes");
         return bytes.isUneven(disk -> true, options.begun())
                 && bytes.level(disk -> true, true, (from, to, amount, reason) -> {
                     Part part = amount.atMost((double) to.room(ceiling))

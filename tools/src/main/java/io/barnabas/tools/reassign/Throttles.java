@@ -1,17 +1,18 @@
 package io.barnabas.tools.reassign;
 
-import io.barnabas.metadata.ReplicationThrottles;
+import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
 import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_REPLICAS;
+import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
 import static io.barnabas.metadata.ReplicationThrottles.LEADER_REPLICAS;
 import static io.barnabas.metadata.ReplicationThrottles.LOG_DIRS_RATE;
-import static io.barnabas.metadata.ReplicationThrottles.FOLLOWER_RATE;
-import static io.barnabas.metadata.ReplicationThrottles.LEADER_RATE;
+
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.PartitionReassignment;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.ReplicationThrottles;
 import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;

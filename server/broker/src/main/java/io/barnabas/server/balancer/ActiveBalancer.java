@@ -317,7 +317,7 @@ final class ActiveBalancer {
     private List<String> waiting() {
         List<String> waiting = new ArrayList<>();
         if (stored.orders().paused()) {
-            waiting.add("It is paused, and starts no move.");
+            waiting.add("It is paused, and starts no move until kafka-balance.sh --resume.");
         }
         if (!problem.isEmpty() && loop.nowMs() - problemMs < 3 * RETRY_MS) {
             waiting.add(problem);
