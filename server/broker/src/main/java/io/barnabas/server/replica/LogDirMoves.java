@@ -123,10 +123,17 @@ final class LogDirMoves {
         }
         try {
             MemoryRecords piece = move.read(PIECE_BYTES);
+            if (isLast(piece)) {
+                move.flush();
+            }
             hosted.executeOnDiskThread(() -> append(tp, hosted, move, piece));
         } catch (RuntimeException | Error e) {
             fail(tp, move, Failures.triage(e));
         }
+    }
+
+    private static boolean isLast(MemoryRecords piece) {
+        return piece.sizeInBytes() < PIECE_BYTES / 2;
     }
 
     private void append(TopicPartition tp, HostedPartition hosted, LogMove move, MemoryRecords piece) {
@@ -135,7 +142,7 @@ final class LogDirMoves {
         }
         try {
             quota.record(move.append(piece));
-            boolean atEnd = piece.sizeInBytes() < PIECE_BYTES / 2;
+            boolean atEnd = isLast(piece);
             for (int i = 0; atEnd && i < LAST_PIECES; i++) {
                 MemoryRecords rest = move.read(LAST_PIECE_BYTES);
                 if (rest.sizeInBytes() == 0) {

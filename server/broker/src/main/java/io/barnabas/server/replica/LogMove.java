@@ -3,7 +3,7 @@ package io.barnabas.server.replica;
 import io.barnabas.common.record.MemoryRecords;
 
 /** The move of a partition's log to another log directory (KIP-113). */
-interface LogMove {
+public interface LogMove {
     /**
      * Reads the next data to copy. It may wait for the disk, so it must not run as an event of the partition's owner.
      *
@@ -18,6 +18,9 @@ interface LogMove {
      * @return bytes copied
      */
     int append(MemoryRecords records);
+
+    /** Forces the copy to the device. Call it outside the partition's events, so that {@link #maybeFinish} has little left to force. */
+    void flush();
 
     /**
      * Puts the copy in the place of the log when it holds all of it. Runs as an event of the partition's owner.

@@ -110,6 +110,11 @@ final class UnifiedLogMove implements LogMove {
     }
 
     @Override
+    public void flush() {
+        future.flush();
+    }
+
+    @Override
     public boolean maybeFinish() {
         if (isTruncated() || future.logEndOffset() != present.logEndOffset()) {
             return false;
@@ -121,6 +126,8 @@ final class UnifiedLogMove implements LogMove {
         future.updateConfig(present.config());
         future.updateHighWatermark(present.highWatermark());
         future.maybeIncrementLogStartOffset(present.logStartOffset());
+        // The original may have been on the device for months. A power failure must not take that back.
+        flush();
         logManager.replaceCurrentWithFutureLog(present.topicPartition(), () -> onMoved.accept(future));
         return true;
     }

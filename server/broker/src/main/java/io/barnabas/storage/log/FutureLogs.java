@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,8 +110,27 @@ final class FutureLogs {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The move of " + tp + " was called off");
         }
         log.lifecycle().renameDirOfOpenLog(LogFileNames.directoryName(tp));
+        // The two volumes write independently. Otherwise a power failure could keep only the deletion of the original.
+        flushName(log);
         logs.remove(tp);
         return log;
+    }
+
+    /** Makes the deletion of an original durable. If a power failure undid it, the broker would find two logs and not start. */
+    void onReplaced(UnifiedLog original) {
+        try {
+            flushName(original);
+        } catch (ApiException e) {
+            LOG.error("Could not make the deletion of {} durable", original.directory(), e);
+        }
+    }
+
+    private static void flushName(UnifiedLog log) {
+        try {
+            PlatformFiles.flushDirectory(log.logDir().path());
+        } catch (IOException e) {
+            throw log.logDir().failed("Error while renaming dir for " + log.topicPartition(), e);
+        }
     }
 
     /** Deletes the partition's future log; nothing happens when there is none. */

@@ -471,6 +471,7 @@ public final class LogManager implements AutoCloseable {
         if (present != null) {
             cleaning.onMoved(present, log);
             deleter.schedule(present);
+            futureLogs.onReplaced(present);
         }
     }
 

@@ -33,6 +33,7 @@ public final class LogFiles {
     private long lostFrom = Long.MAX_VALUE;
 
     private boolean hasLoss;
+    private boolean hasMoved;
     private long intactEnd;
 
     /** The batches of one file, up to the first damaged one. Only appended bytes are parsed again. */
@@ -83,6 +84,23 @@ public final class LogFiles {
         hasLoss = false;
         seenChanges = -1;
         return RecoveryCheck.whatIsWrong(log, this, intactEnd, lostOffset);
+    }
+
+    /** The log is about to be copied to the other directory. */
+    void onMove() {
+        hasMoved = true;
+    }
+
+    /**
+     * A volume that fails between the two renames of a move leaves the log in both directories. As in Apache Kafka, the broker then
+     * does not start until an operator has removed one.
+     */
+    void removeDuplicate() {
+        volumes.forEach((directory, other) -> {
+            if (hasMoved && other != volume) {
+                other.erase(directory + "/" + topicPartition);
+            }
+        });
     }
 
     /** A process is about to recover the log. */

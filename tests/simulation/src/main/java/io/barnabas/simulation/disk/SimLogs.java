@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.replica.LogManagerLogs;
+import io.barnabas.server.replica.LogMove;
 import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogManager;
@@ -12,7 +13,9 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The real logs of a process. Each one that the broker gets is watched. */
@@ -67,14 +70,30 @@ public final class SimLogs extends LogManagerLogs {
     @Override
     public PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew) {
         UnifiedLog real = (UnifiedLog) super.getOrCreate(topicPartition, topicId, isNew);
-        WatchedLog log = open.get(topicPartition);
-        if (log == null) {
-            log = new WatchedLog(real, disk.logOrNew(topicPartition), disk, threads);
-            open.put(topicPartition, log);
-            wrapped.put(topicPartition, wrapper.apply(log));
+        if (!open.containsKey(topicPartition)) {
+            watch(real);
         }
-        real.topicId().ifPresent(log.files()::topicId);
+        real.topicId().ifPresent(open.get(topicPartition).files()::topicId);
         return wrapped.get(topicPartition);
+    }
+
+    private PartitionLog watch(UnifiedLog real) {
+        TopicPartition partition = real.topicPartition();
+        WatchedLog log = new WatchedLog(real, disk.logOrNew(partition), disk, threads);
+        open.put(partition, log);
+        wrapped.put(partition, wrapper.apply(log));
+        return wrapped.get(partition);
+    }
+
+    /** The copy is checked like a recovered log. It must end where the original does. */
+    @Override
+    public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
+        WatchedLog original = watched(log).orElseThrow();
+        original.files().onMove();
+        return super.beginMove(original.real(), directory, copy -> {
+            original.files().beforeRecovery();
+            onMoved.accept(watch((UnifiedLog) copy));
+        });
     }
 
     @Override
@@ -87,8 +106,12 @@ public final class SimLogs extends LogManagerLogs {
 
     @Override
     public boolean isIn(PartitionLog log, String directory) {
+        return watched(log).filter(each -> super.isIn(each.real(), directory)).isPresent();
+    }
+
+    private Optional<WatchedLog> watched(PartitionLog log) {
         return open.values().stream()
-                .anyMatch(
-                        each -> wrapped.get(each.real().topicPartition()) == log && super.isIn(each.real(), directory));
+                .filter(each -> wrapped.get(each.real().topicPartition()) == log)
+                .findFirst();
     }
 }

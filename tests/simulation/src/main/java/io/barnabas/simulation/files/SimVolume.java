@@ -134,6 +134,14 @@ public final class SimVolume extends FileStore {
         changes++;
     }
 
+    /** An operator deletes a directory for good, if it exists. */
+    public void erase(String path) {
+        if (find(path) != null) {
+            link(find(path.substring(0, path.lastIndexOf('/'))), path, null);
+            commit();
+        }
+    }
+
     /** Replaces the device with an empty one. */
     public void wipe() {
         root.children.clear();

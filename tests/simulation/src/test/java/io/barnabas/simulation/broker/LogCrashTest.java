@@ -14,6 +14,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.replica.LogMove;
 import io.barnabas.simulation.disk.SimDisk;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
@@ -59,6 +60,12 @@ class LogCrashTest {
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Machine(seed).play()));
     }
 
+    @TestFactory
+    Stream<DynamicTest> shouldKeepAMovedLogWhenThePowerFails() {
+        return LongStream.rangeClosed(1, 20)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Machine(seed).move()));
+    }
+
     private static final class Machine {
         private final Random random;
         private final EventQueue queue;
@@ -97,6 +104,40 @@ class LogCrashTest {
                 }
                 volume.makeRoom();
             }
+        }
+
+        void move() throws IOException {
+            // Given a flushed log
+            SimProcess process = new SimProcess("broker", 0);
+            SimLogs logs = startWithBothDirectories(process);
+            logs.prefer(partition, "/d0");
+            logs.getOrCreate(partition, TOPIC_ID, true);
+            WatchedLog log = logs.log(partition);
+            for (int offset = 0; offset < 20; offset++) {
+                log.appendAsFollower(batch(offset, 0));
+            }
+            log.real().flush();
+
+            // When the power fails right after its move
+            LogMove move = logs.beginMove(log, "/d1", copy -> {});
+            while (!move.maybeFinish()) {
+                move.append(move.read(1_000));
+            }
+            process.end();
+            disk.losePower(random);
+
+            // Then only the copy is there, with all records
+            logs = startWithBothDirectories(new SimProcess("broker", 0));
+            assertTrue(logs.isIn(logs.getOrCreate(partition, TOPIC_ID, false), "/d1"));
+            assertEquals(20, logs.log(partition).logEndOffset());
+        }
+
+        private SimLogs startWithBothDirectories(SimProcess process) throws IOException {
+            disk.beforeStart();
+            storage = new SimStorage(queue, process, CONFIG, disk.paths(), time, () -> TOPIC_ID);
+            storage.start();
+            pass(1_000);
+            return new SimLogs(storage.manager(), disk, new SimDiskThreads(storage.scheduler()), log -> log);
         }
 
         private void live() throws IOException {
