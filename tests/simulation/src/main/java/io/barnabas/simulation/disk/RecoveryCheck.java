@@ -37,9 +37,11 @@ final class RecoveryCheck {
             return "it has " + log.size() + " bytes, but only " + bytes + " of them are valid batches";
         }
         // The epochs of pruned records are dropped at once. The new start offset is written later, and a crash can lose
-        // it.
+        // it. A power failure can also lose all later records, and then no epoch is left.
         var epochs = log.leaderEpochCache().epochEntries();
-        long checkedFrom = files.isPruned() && !epochs.isEmpty() ? epochs.get(0).startOffset() : 0;
+        long firstEpochOffset =
+                !epochs.isEmpty() ? epochs.get(0).startOffset() : lostOffset == Long.MAX_VALUE ? 0 : end;
+        long checkedFrom = files.isPruned() ? firstEpochOffset : 0;
         for (StoredBatch batch : batches) {
             if (batch.baseOffset() >= checkedFrom && log.epochForOffset(batch.baseOffset()) != batch.leaderEpoch()) {
                 return "it has " + batch + ", but the epochs " + epochs;

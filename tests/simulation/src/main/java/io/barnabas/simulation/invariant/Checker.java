@@ -101,6 +101,7 @@ public final class Checker {
         queue.note("broker " + broker.id() + " has compacted " + history.partition + ": "
                 + log.files().batches().size() + " batches are left");
         compacted.check(broker.id(), history, log.files(), log.highWatermark());
+        history.compactedTo = Math.max(history.compactedTo, log.highWatermark());
         String missing = history.forgiven ? null : history.whatIsWrong(log.files(), log.highWatermark());
         if (missing != null) {
             throw new InvariantViolation(

@@ -63,9 +63,11 @@ public final class CompactedKeepsTheNewest extends Invariant {
                 }
             }
         }
-        newest(history, end).forEach((key, newest) -> {
+        // A replica that is still catching up has copied a log that was compacted further than its own end.
+        long compactedTo = log.endOffset() < history.compactedTo ? history.compactedTo : end;
+        newest(history, compactedTo).forEach((key, newest) -> {
             Record record = newest.record();
-            if (record.equals(present.get(record.offset()))) {
+            if (record.offset() >= end || record.equals(present.get(record.offset()))) {
                 return;
             }
             boolean mayBeGone = !record.hasValue()

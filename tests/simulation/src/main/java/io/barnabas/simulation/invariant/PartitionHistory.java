@@ -34,6 +34,9 @@ public final class PartitionHistory {
     /** The eligible leader replicas in ZooKeeper. */
     List<Integer> eligible = List.of();
 
+    /** The highest high watermark with which any replica was compacted. */
+    long compactedTo;
+
     /** The state in ZooKeeper, null before the first. */
     PartitionRegistration state;
     /** The state before that. */
