@@ -140,6 +140,11 @@ final class MoveRunner implements Survey.Own {
         return running.values().stream().map(run -> run.move).toList();
     }
 
+    private long writeRate(Move move) {
+        long observed = requireNonNull(running.get(move.partition())).writeRate(loop.nowMs());
+        return Math.max(observed, rates.of(move.partition(), move.replicaBytes()));
+    }
+
     private void end(RunningMove run, @Nullable String failure, long avoidMs) {
         Move move = run.move;
         if (!running.remove(move.partition(), run)) {
@@ -211,9 +216,7 @@ final class MoveRunner implements Survey.Own {
             reassigned.removeIf(
                     name -> !requireNonNull(states.get(name)).assignment().isBeingReassigned());
             return stored.change(state -> state.withMoves(moves()))
-                    .thenCompose(nothing -> throttles.reconcile(
-                            move -> Math.max(move.writeRate(), rates.of(move.partition(), move.replicaBytes())),
-                            reassigned))
+                    .thenCompose(nothing -> throttles.reconcile(MoveRunner.this::writeRate, reassigned))
                     .thenCompose(changed -> loop.pause(changed && !starts.isEmpty() ? THROTTLE_LEAD_MS : 0))
                     .thenCompose(nothing -> moveBetweenDirs())
                     .thenCompose(nothing -> reassign())

@@ -23,6 +23,9 @@ final class RunningMove {
     private long copiedBytes;
     private long leastMissing = Long.MAX_VALUE;
     private long progressMs;
+    private int lastLeader = -1;
+    private long lastLeaderBytes;
+    private long grownBytes;
 
     /** Where a move stands. */
     enum Phase {
@@ -115,14 +118,26 @@ final class RunningMove {
         if (source == null || !logDirs.keySet().containsAll(move.copies().keySet())) {
             return;
         }
+        long leaderBytes = source.bytes(move.partition());
+        grownBytes += stored.leader() == lastLeader ? Math.max(0, leaderBytes - lastLeaderBytes) : 0;
+        lastLeader = stored.leader();
+        lastLeaderBytes = leaderBytes;
         copiedBytes = move.copies().keySet().stream()
                 .mapToLong(broker -> requireNonNull(logDirs.get(broker)).copiedBytes(move.partition()))
                 .sum();
-        long missing = source.bytes(move.partition()) * move.copies().size() - copiedBytes;
+        long missing = leaderBytes * move.copies().size() - copiedBytes;
         if (missing < leastMissing) {
             leastMissing = missing;
             progressMs = nowMs;
         }
+    }
+
+    /**
+     * Bytes per second, by the growth of the leader's log. The planned rate is far too low for a compacted log, which has few bytes per
+     * offset. The writes could then use up the throttle, and the copy would never catch up.
+     */
+    long writeRate(long nowMs) {
+        return Math.max(move.writeRate(), grownBytes * 1_000 / Math.max(1_000, nowMs - startMs));
     }
 
     /** At most the planned bytes, although the partition may have grown. */

@@ -55,6 +55,16 @@ class RunningMoveTest {
     }
 
     @Test
+    void shouldCountTheGrowthOfASourceThatIsCompacted() {
+        copy(100_000, 0, 0);
+        copy(160_000, 0, 1_000);
+        copy(1_000, 0, 2_000);
+        copy(61_000, 0, 3_000);
+
+        assertEquals(40_000, run.writeRate(3_000));
+    }
+
+    @Test
     void shouldStallIfTheCopyGrowsNoFasterThanItsSource() {
         copy(100, 10, 1_000);
         copy(150, 60, 5_000);
