@@ -196,7 +196,7 @@ final class Placement {
         Map<String, Integer> racks = new HashMap<>();
         for (Snapshot.Broker broker : snapshot.brokers()) {
             int rack = racks.computeIfAbsent(Objects.requireNonNullElse(broker.rack(), ""), name -> racks.size());
-            byId.put(broker.id(), new Host(broker, broker.alive() ? rack : UNKNOWN_RACK));
+            byId.put(broker.id(), new Host(broker, broker.alive() || broker.rack() != null ? rack : UNKNOWN_RACK));
         }
         hosts = List.copyOf(new TreeMap<>(byId).values());
         snapshot.partitions().forEach(partition -> parts.add(new Part(partition, byId)));

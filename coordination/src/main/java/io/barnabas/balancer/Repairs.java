@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Repairs {
     private final Placement placement;
     private final List<Host> steady;
+    private final List<Host> restarting;
     private final double ceiling;
     /** Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are. */
     private final long smallBytes;
@@ -26,6 +27,9 @@ final class Repairs {
     Repairs(Placement placement, double ceiling) {
         this.placement = placement;
         this.steady = placement.steadyHosts();
+        this.restarting = placement.hosts.stream()
+                .filter(host -> host.broker.restarting() && !host.broker.drained())
+                .toList();
         this.ceiling = ceiling;
         this.smallBytes = (long) placement.parts.stream()
                         .mapToLong(part -> part.bytes)
@@ -54,7 +58,7 @@ final class Repairs {
     private boolean drain(Part part) {
         boolean changed = false;
         for (Host from : part.hosts.clone()) {
-            Disk to = from.broker.drained() ? target(part, from, host -> part.mayGo(from, host)) : null;
+            Disk to = from.broker.drained() ? target(part, from, host -> mayTake(host, part, from)) : null;
             if (to != null) {
                 placement.move(part, from, to, Goal.DRAIN, from + " is drained");
                 changed = true;
@@ -66,6 +70,14 @@ final class Repairs {
             return false;
         }
         return changed;
+    }
+
+    /** The rack of a broker that is down is unknown. Its replica waits if a restarting broker may offer a further rack. */
+    private boolean mayTake(Host to, Part part, Host from) {
+        boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null && part.usesRack(to.rack, from);
+        return part.mayGo(from, to)
+                && !(mayLoseRack
+                        && restarting.stream().anyMatch(host -> !part.isOn(host) && !part.usesRack(host.rack, from)));
     }
 
     /**
@@ -85,8 +97,11 @@ final class Repairs {
         if (steady.size() < part.hosts.length) {
             return "it has " + part.hosts.length + " replicas, and " + steady.size() + " of the brokers can take one";
         }
-        return steady.stream().anyMatch(host -> part.mayGo(from, host))
-                ? "no volume that it may go to has room for it"
+        if (steady.stream().anyMatch(host -> mayTake(host, part, from))) {
+            return "no volume that it may go to has room for it";
+        }
+        return from.broker.rack() == null
+                ? "it may be in fewer racks unless it waits for a broker that restarts"
                 : "it would be in fewer racks, because no other broker can take its place in the rack "
                         + from.broker.rack();
     }

@@ -174,6 +174,26 @@ class PlannerTest {
     }
 
     @Test
+    void shouldWaitForARestartRatherThanLoseTheRackOfABrokerThatIsDown() {
+        cluster.brokers("a", "b", "a", "b").state(2, false, false, true).add(1, MB, 0, 1, 2);
+
+        assertEquals(List.of(), cluster.state(4, true, true, false).plan().moves());
+        assertEquals(List.of(), cluster.state(4, false, true, false).plan().moves());
+        assertEquals(
+                List.of(1, 3),
+                cluster.state(4, false, false, false).plan().moves().get(0).to());
+    }
+
+    @Test
+    void shouldKeepTheRackOfADrainedBrokerThatDoesNotAnswer() {
+        cluster.brokers("a", "b", "a")
+                .add(1, MB, 0, 1, 2)
+                .put(new Snapshot.Broker(2, "b", false, true, true, List.of()));
+
+        assertEquals(List.of(), cluster.plan().moves());
+    }
+
+    @Test
     void shouldOnlyDrainIfAskedTo() {
         cluster.brokers("a", "a", "a").drain(3).add(10, 10 * MB, 0, 1).add(2, MB, 0, 3);
 

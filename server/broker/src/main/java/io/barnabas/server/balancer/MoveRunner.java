@@ -9,6 +9,7 @@ import io.barnabas.balancer.Volumes;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.store.Futures;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.balancer.RunningMove.Phase;
 import io.barnabas.server.config.keys.BarnabasConfigs;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -175,6 +177,7 @@ final class MoveRunner implements Survey.Own {
                 || !state.replicas().equals(move.from())
                 || !Survey.isHealthy(state, live, drained)
                 || !live.containsAll(move.to())
+                || racks(move.to()) < racks(move.from())
                 || !Collections.disjoint(move.copies().keySet(), drained)) {
             return false;
         }
@@ -185,6 +188,16 @@ final class MoveRunner implements Survey.Own {
         }
         return changed.stream()
                 .allMatch(id -> drained.contains(id) || (live.contains(id) && restarts.remainingMs(id) == 0));
+    }
+
+    /** Counts the racks of live brokers. The plan does not know that of a broker that has returned since. */
+    private long racks(List<Integer> replicas) {
+        return replicas.stream()
+                .map(calls.metadata().brokers()::get)
+                .filter(Objects::nonNull)
+                .map(BrokerRegistration::rack)
+                .distinct()
+                .count();
     }
 
     /** Cancelling removes the new replicas, so it must not take in-sync replicas that the partition needs. */
