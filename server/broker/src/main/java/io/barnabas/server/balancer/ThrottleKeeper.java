@@ -59,7 +59,8 @@ final class ThrottleKeeper {
      * Sets what the stored moves need, and removes the rest of its own.
      *
      * @param writeRate of a move's partition, bytes per second
-     * @param reassigned partitions that somebody moves. They keep their entries, because an operator may have set the same ones
+     * @param reassigned partitions that somebody moves. They keep their entries where the operator has a rate, who may have
+     *     set the same ones. Elsewhere their writes would use up the balancer's rate, and no move would end
      * @return whether it has changed a setting
      */
     CompletableFuture<Boolean> reconcile(ToLongFunction<Move> writeRate, Set<TopicPartition> reassigned) {
@@ -69,6 +70,7 @@ final class ThrottleKeeper {
         SortedSet<ThrottledReplica> wanted = entries(state.moves());
         SortedSet<Integer> brokers = new TreeSet<>(state.throttleRates().keySet());
         brokers.addAll(rates.keySet());
+        state.throttledReplicas().forEach(each -> brokers.add(each.broker()));
         Set<ConfigEntity> entities = new LinkedHashSet<>();
         brokers.forEach(id -> entities.addAll(List.of(ConfigEntity.defaultBroker(), ConfigEntity.broker(id))));
         Stream.concat(wanted.stream(), state.throttledReplicas().stream()).forEach(each -> entities.add(topicOf(each)));
@@ -83,7 +85,9 @@ final class ThrottleKeeper {
                 Set<String> values = new HashSet<>(state.throttleRates().getOrDefault(id, Set.of()));
                 values.retainAll(current.apply(ConfigEntity.broker(id)).values());
                 values.addAll(ofBroker.values());
-                ownRates.put(id, values);
+                if (!values.isEmpty()) {
+                    ownRates.put(id, values);
+                }
                 changes.put(ConfigEntity.broker(id), before -> withRates(before, defaults, values, ofBroker));
             }
 
@@ -92,7 +96,8 @@ final class ThrottleKeeper {
                     .filter(each -> !isListed(each, current.apply(topicOf(each))))
                     .toList());
             SortedSet<ThrottledReplica> kept = new TreeSet<>(own);
-            kept.removeIf(each -> !wanted.contains(each) && !reassigned.contains(each.partition()));
+            kept.removeIf(each -> !wanted.contains(each)
+                    && !(reassigned.contains(each.partition()) && hasOperatorsRate(each, current, ownRates)));
             own.stream()
                     .collect(Collectors.groupingBy(ThrottleKeeper::topicOf, LinkedHashMap::new, Collectors.toList()))
                     .forEach((topic, ofTopic) ->
@@ -103,6 +108,17 @@ final class ThrottleKeeper {
                     .thenCompose(changed -> stored.change(latest -> latest.withThrottles(keptRates, kept))
                             .thenApply(nothing -> changed));
         });
+    }
+
+    private static boolean hasOperatorsRate(
+            ThrottledReplica replica,
+            Function<ConfigEntity, Map<String, String>> current,
+            Map<Integer, Set<String>> ownRates) {
+        String name = replica.leader() ? LEADER_RATE : FOLLOWER_RATE;
+        String rate = current.apply(ConfigEntity.broker(replica.broker())).get(name);
+        return current.apply(ConfigEntity.defaultBroker()).containsKey(name)
+                || (rate != null
+                        && !ownRates.getOrDefault(replica.broker(), Set.of()).contains(rate));
     }
 
     private CompletableFuture<Function<ConfigEntity, Map<String, String>>> read(Set<ConfigEntity> entities) {

@@ -158,13 +158,26 @@ class ThrottleKeeperTest {
     }
 
     @Test
-    void shouldKeepItsEntriesWhileAnOperatorMovesThePartition() {
+    void shouldKeepItsEntriesWhileAnOperatorMovesThePartitionWithAThrottle() {
+        reconcile(MOVE);
+        set(ConfigEntity.broker(1), LEADER_RATE, "5000");
+        set(ConfigEntity.defaultBroker(), FOLLOWER_RATE, "5000");
+
+        reconcile(0, Set.of(MOVE.partition()));
+        reconcile(0, Set.of(MOVE.partition()));
+
+        assertEquals(Map.of(LEADER_REPLICAS, "0:1", FOLLOWER_REPLICAS, "0:3"), of(TOPIC));
+        reconcile();
+        assertEquals(Map.of(), of(TOPIC));
+        assertEquals(BalancerState.INITIAL, state);
+    }
+
+    @Test
+    void shouldNotThrottleAMoveThatAnOperatorHasTakenOver() {
         reconcile(MOVE);
 
         reconcile(0, Set.of(MOVE.partition()));
 
-        assertEquals("0:1,0:2", of(TOPIC).get(LEADER_REPLICAS));
-        reconcile();
         assertNoThrottle();
     }
 }
