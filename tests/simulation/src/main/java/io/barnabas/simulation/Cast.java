@@ -30,6 +30,7 @@ final class Cast {
     private final List<Supervisor<?>> members = new ArrayList<>();
     private ConsumerCast consumerCast;
     private ShareCast shareCast;
+    private BalancerCast balancer;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
     private SimAudience audience;
@@ -81,6 +82,12 @@ final class Cast {
     void addShareGroup(List<TopicPartition> partitions) {
         shareCast = new ShareCast(cluster, nodes, partitions);
         members.addAll(shareCast.supervisors());
+    }
+
+    /** Adds a producer that fills these partitions, and waits for the balancer in the end. */
+    void addBalancer(BalancerCast newBalancer, List<TopicPartition> partitions) {
+        balancer = newBalancer;
+        addProducer(partitions);
     }
 
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
@@ -142,6 +149,7 @@ final class Cast {
             missing.addAll(consumerCast.missing(
                     consumers.stream().map(SimConsumer::name).toList()));
         }
+        missing.addAll(balancer == null ? List.of() : balancer.missing());
         // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());

@@ -59,7 +59,7 @@ final class Faults {
     private void strikeLater() {
         queue.afterMs(random.nextInt(2 * paceMs), "fault", () -> {
             if (!stopped) {
-                strike();
+                strike(brokers.get(random.nextInt(brokers.size())));
                 strikeLater();
             }
         });
@@ -77,8 +77,12 @@ final class Faults {
         });
     }
 
-    private void strike() {
-        SimBroker broker = brokers.get(random.nextInt(brokers.size()));
+    /** Lets any fault hit this broker within the next second. */
+    void aimAt(SimBroker broker) {
+        later(random.nextInt(1_000), () -> strike(broker));
+    }
+
+    private void strike(SimBroker broker) {
         switch (random.nextInt(24)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);

@@ -1,5 +1,7 @@
 package io.barnabas.simulation;
 
+import java.util.Map;
+
 /**
  * The result of a run.
  *
@@ -12,6 +14,7 @@ package io.barnabas.simulation;
  * @param transactions transactions that were committed
  * @param storeRequests reads and writes that all brokers together asked of ZooKeeper
  * @param forgiven partitions that were allowed to lose records, since too many disks lost them at once
+ * @param balancer how often each case of the balancer has occurred; empty for a seed without it
  */
 public record Outcome(
         long traceHash,
@@ -22,11 +25,12 @@ public record Outcome(
         long commits,
         long transactions,
         long storeRequests,
-        int forgiven) {
+        int forgiven,
+        Map<String, Integer> balancer) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d forgiven",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d forgiven%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -35,6 +39,7 @@ public record Outcome(
                 commits,
                 transactions,
                 storeRequests,
-                forgiven);
+                forgiven,
+                balancer.isEmpty() ? "" : ", balancer " + balancer);
     }
 }

@@ -21,6 +21,9 @@ public final class Scenario {
     private static final long MORE_CHAOS_MS = 22_000;
     private static final long RECOVERY_LIMIT_MS = 180_000;
 
+    /** Of each thousand seeds, those from this one on have a balancer that moves replicas. */
+    static final long FIRST_BALANCER_SEED = 800;
+
     private final long seed;
     private final SimulatedCluster cluster;
     private final EventQueue queue;
@@ -33,6 +36,7 @@ public final class Scenario {
     private final boolean transactional;
     private final boolean hasMembers;
     private final boolean hasShareGroup;
+    private final BalancerCast balancer;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -50,17 +54,24 @@ public final class Scenario {
             // The conversion of a group and a snapshot of a share partition do not fit into the smallest segments.
             settings.putIfAbsent("log.segment.bytes", Integer.toString(2_048 << Math.floorMod(seed, 3)));
         }
-        if (hasMembers) {
-            // A replica that is away for longer misses tombstones, and would load members that have left.
+        boolean balances = Math.floorMod(seed, 1_000L) >= FIRST_BALANCER_SEED;
+        if (hasMembers || balances) {
+            // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
         }
         // Derive the size from the seed, because the cluster's random generator does not exist yet.
         int size = 3 + (int) Math.floorMod(seed, 5L) / 3 + (Math.floorMod(seed, 7L) == 0 ? 1 : 0);
+        if (balances) {
+            // A partition with three replicas needs a fourth broker to move to.
+            size = Math.max(4, size);
+            BalancerCast.SETTINGS.forEach(settings::putIfAbsent);
+        }
         this.cluster = new SimulatedCluster(seed, size, settings, hooks);
         this.queue = cluster.queue();
         this.random = queue.random();
         cluster.brokers().forEach(broker -> ids.add(broker.id()));
         this.admin = new SimAdmin(cluster.network(), clientNode(), ids);
+        this.balancer = balances ? new BalancerCast(cluster, admin, clientNode()) : null;
     }
 
     private int clientNode() {
@@ -79,6 +90,9 @@ public final class Scenario {
             Faults faults =
                     new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0);
             new Cleaners(cluster, hooks, 100 + random.nextInt(1_500)).start();
+            if (balancer != null) {
+                balancer.start(faults);
+            }
             if (!calm) {
                 faults.start();
                 admin.start();
@@ -91,6 +105,9 @@ public final class Scenario {
             cast.calm();
             cluster.run(500);
             cast.stop();
+            if (balancer != null) {
+                balancer.stop();
+            }
             recover();
             if (hasMembers) {
                 topic(ConsumerCast.LATE_TOPIC, 1);
@@ -110,7 +127,8 @@ public final class Scenario {
                 cluster.witness().commits(),
                 cluster.transactions().committed(),
                 cluster.zooKeeper().server().requests(),
-                cluster.histories().forgiven());
+                cluster.histories().forgiven(),
+                balancer == null ? Map.of() : balancer.counts());
     }
 
     private void recover() {
@@ -139,6 +157,10 @@ public final class Scenario {
 
     private void topic(String topic, int count) {
         admin.create(topic, count, Math.min(3, ids.size()));
+        awaitTopic(topic);
+    }
+
+    private void awaitTopic(String topic) {
         require(
                 "topic " + topic + " is made",
                 () -> cluster.histories().topics().containsKey(topic));
@@ -181,6 +203,12 @@ public final class Scenario {
             cast.addShareGroup(partitions("results", 2));
             admin.move("results", 2);
             admin.move("__share_group_state", 2);
+        }
+        if (balancer != null) {
+            admin.create(BalancerCast.TOPIC, BalancerCast.REPLICAS);
+            awaitTopic(BalancerCast.TOPIC);
+            admin.move(BalancerCast.TOPIC, BalancerCast.REPLICAS.size());
+            cast.addBalancer(balancer, partitions(BalancerCast.TOPIC, BalancerCast.REPLICAS.size()));
         }
         cast.start(calm);
     }

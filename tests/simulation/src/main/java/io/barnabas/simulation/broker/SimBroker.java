@@ -64,6 +64,7 @@ public final class SimBroker {
     private final SimDisk disk;
     private final SimTime time;
     private final EventQueue queue;
+    private Optional<String> rack = Optional.empty();
     private int lives;
     private SimProcess process;
     private SimSession session;
@@ -108,6 +109,15 @@ public final class SimBroker {
 
     public int id() {
         return id;
+    }
+
+    public Optional<String> rack() {
+        return rack;
+    }
+
+    /** Call it before the first start. */
+    public void setRack(String name) {
+        rack = Optional.of(name);
     }
 
     public SimDiskThreads diskThreads() {
@@ -309,7 +319,7 @@ public final class SimBroker {
         SimProcess of = process;
         EndPoint endPoint = new EndPoint(LISTENER, SecurityProtocol.PLAINTEXT, host(id), PORT);
         BrokerRegistration registration = new BrokerRegistration(
-                id, List.of(endPoint), Optional.empty(), -1, time.milliseconds(), BrokerRegistration.NO_EPOCH);
+                id, List.of(endPoint), rack, -1, time.milliseconds(), BrokerRegistration.NO_EPOCH);
         ScheduledExecutorService main = thread("main");
         broker.register(registration)
                 .whenComplete((epoch, thrown) -> main.execute(() -> {

@@ -8,6 +8,7 @@ import io.barnabas.common.message.AlterPartitionReassignmentsResponseData;
 import io.barnabas.common.message.ControlledShutdownRequestData;
 import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.message.CreateTopicsRequestData;
+import io.barnabas.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
 import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.DeleteTopicsRequestData;
@@ -54,8 +55,12 @@ public final class SimAdmin extends SimClient {
         this.<ControlledShutdownResponseData>toController(request, VERSION_SHUT_DOWN, response -> {}, () -> {});
     }
 
-    private void reassign() {
-        TopicPartition partition = movable.get(queue.random().nextInt(movable.size()));
+    TopicPartition anyMovable() {
+        return movable.get(queue.random().nextInt(movable.size()));
+    }
+
+    /** Moves the partition to random brokers, or cancels its move. */
+    void reassign(TopicPartition partition) {
         List<Integer> replicas = null;
         if (queue.random().nextInt(4) > 0) {
             List<Integer> shuffled = new ArrayList<>(brokers);
@@ -77,22 +82,34 @@ public final class SimAdmin extends SimClient {
 
     /** Creates a topic, and asks again until it is there. */
     public void create(String topic, int partitions, int replicationFactor) {
+        create(new CreatableTopic().setName(topic).setNumPartitions(partitions).setReplicationFactor((short)
+                replicationFactor));
+    }
+
+    /** Creates a topic with these replicas for each partition. */
+    public void create(String topic, List<List<Integer>> replicas) {
+        CreatableTopic wanted =
+                new CreatableTopic().setName(topic).setNumPartitions(-1).setReplicationFactor((short) -1);
+        replicas.forEach(ids -> wanted.assignments()
+                .add(new CreatableReplicaAssignment()
+                        .setPartitionIndex(wanted.assignments().size())
+                        .setBrokerIds(ids)));
+        create(wanted);
+    }
+
+    private void create(CreatableTopic topic) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS / 2);
-        request.topics()
-                .add(new CreatableTopic()
-                        .setName(topic)
-                        .setNumPartitions(partitions)
-                        .setReplicationFactor((short) replicationFactor));
+        request.topics().add(topic);
         this.<CreateTopicsResponseData>toController(
                 request,
                 VERSION_CREATE,
                 response -> {
                     Errors error = Errors.forCode(response.topics().get(0).errorCode());
                     if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
-                        later(BACKOFF_MS, () -> create(topic, partitions, replicationFactor));
+                        later(BACKOFF_MS, () -> create(topic));
                     }
                 },
-                () -> later(BACKOFF_MS, () -> create(topic, partitions, replicationFactor)));
+                () -> later(BACKOFF_MS, () -> create(topic)));
     }
 
     private void delete(String topic) {
@@ -132,7 +149,7 @@ public final class SimAdmin extends SimClient {
             }
             String topic = "passing-" + made;
             if (!movable.isEmpty() && queue.random().nextBoolean()) {
-                reassign();
+                reassign(anyMovable());
             } else if (queue.random().nextBoolean()) {
                 made++;
                 queue.note("the administrator wants topic passing-" + made);

@@ -61,6 +61,13 @@ public final class Checker {
         return group;
     }
 
+    /** Adds the rules of the balancer. */
+    public BalancerRules addBalancer() {
+        BalancerRules rules = new BalancerRules(histories, queue);
+        invariants.add(rules);
+        return rules;
+    }
+
     private void onWrites(List<Write> writes) {
         try {
             invariants.forEach(invariant -> invariant.onWrites(writes));

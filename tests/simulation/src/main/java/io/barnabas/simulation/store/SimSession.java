@@ -11,6 +11,9 @@ import io.barnabas.simulation.world.Wire;
 public final class SimSession {
     private static final int NOTICE_NS = 1_500_000_000;
 
+    /** More than two hand-overs between threads, and less than a round trip. */
+    private static final int AT_ONCE_NS = 150_000;
+
     private final SimZooKeeper zooKeeper;
     private final SimProcess process;
     private final EventQueue queue;
@@ -18,6 +21,12 @@ public final class SimSession {
     private final InMemoryMetadataStore store;
     private long lastHeardNs;
     private long noticeNs;
+
+    /** When the request that the server is executing was sent; -1 if there is none. */
+    private long executingSentNs = -1;
+
+    private long answeredSentNs;
+    private long answeredNs;
     private boolean direct = true;
     private boolean suspended;
     private boolean over;
@@ -33,9 +42,35 @@ public final class SimSession {
         this.store = zooKeeper
                 .server()
                 .connect(
-                        work -> carry(toServer, "request to ZooKeeper", work),
-                        work -> carry(toClient, "word from ZooKeeper", work),
+                        work -> carry(toServer, "request to ZooKeeper", request(work)),
+                        work -> carry(toClient, "word from ZooKeeper", answer(work)),
                         atClient);
+    }
+
+    private Runnable request(Runnable work) {
+        long sentNs = queue.nowNs();
+        return () -> {
+            executingSentNs = sentNs;
+            work.run();
+            executingSentNs = -1;
+        };
+    }
+
+    private Runnable answer(Runnable work) {
+        long sentNs = executingSentNs;
+        return sentNs < 0
+                ? work
+                : () -> {
+                    answeredSentNs =
+                            queue.nowNs() - answeredNs < AT_ONCE_NS ? Math.min(answeredSentNs, sentNs) : sentNs;
+                    answeredNs = queue.nowNs();
+                    work.run();
+                };
+    }
+
+    /** When the round trip to ZooKeeper that has just ended began. The present time if none has. */
+    public long roundTripStartNs() {
+        return queue.nowNs() - answeredNs < AT_ONCE_NS ? answeredSentNs : queue.nowNs();
     }
 
     private void carry(Wire wire, String what, Runnable work) {

@@ -1,5 +1,6 @@
 package io.barnabas.simulation.world;
 
+import io.barnabas.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,15 @@ public final class SimNetwork {
     private final Set<Wire> holding = new LinkedHashSet<>();
     private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
     private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
+
+    private CallObserver callObserver = (client, request) -> () -> {};
+
+    /** Sees requests as their clients do. */
+    @FunctionalInterface
+    public interface CallObserver {
+        /** A client hands a request to its link. The result runs if the response arrives. */
+        Runnable onCall(SimProcess client, ApiMessage request);
+    }
 
     private record Listening(SimProcess process, Acceptor acceptor, Reader reader) {}
 
@@ -133,6 +143,14 @@ public final class SimNetwork {
     /** The observer sees each response as it leaves its server, also one that never arrives. */
     public void observeResponses(BiConsumer<SimConnection, Frame> newObserver) {
         responseObserver = newObserver;
+    }
+
+    public void observeCalls(CallObserver observer) {
+        callObserver = observer;
+    }
+
+    public CallObserver callObserver() {
+        return callObserver;
     }
 
     void onResponding(SimConnection connection, Frame frame) {
