@@ -330,7 +330,7 @@ final class ActiveBalancer {
                 .flatMap(run -> run.move.to().stream())
                 .filter(id -> !live.contains(id))
                 .distinct()
-                .forEach(id -> waiting.add("Running moves cannot end until broker " + id + " is back."));
+                .forEach(id -> waiting.add("Running moves cannot end until broker " + id + " is back or drained."));
         return waiting;
     }
 }

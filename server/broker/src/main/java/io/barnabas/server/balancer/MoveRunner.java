@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -251,7 +252,8 @@ final class MoveRunner implements Survey.Own {
                 end(run, "somebody has cancelled or replaced it", afterUndoMs);
             } else if (phase == Phase.SETTLING && run.needsElection(requireNonNull(state))) {
                 elections.add(name);
-            } else if (phase == Phase.COPYING && isUnwanted(run.move)) {
+            } else if (phase == Phase.COPYING
+&& (isUnwanted(run.move) || run.withoutDrained(state, stored.orders().drained()).isPresent())) {
                 cancels.add(run);
                 cancelled.add(name);
             }
@@ -357,9 +359,12 @@ final class MoveRunner implements Survey.Own {
                         end(run, "the partition or its brokers have changed", 0);
                     }
                 }
-                cancels.stream()
-                        .filter(run -> mayCancel(run, latest.get(run.move.partition())))
-                        .forEach(run -> targets.put(run.move.partition(), List.of()));
+                for (RunningMove run : cancels) {
+PartitionImage state = latest.get(run.move.partition());
+run.withoutDrained(state, stored.orders().drained())
+.or(() -> mayCancel(run, state) ? Optional.of(List.of()) : Optional.empty())
+.ifPresent(target -> targets.put(run.move.partition(), target));
+}
                 return calls.reassign(targets).thenAccept(refusals -> {
                     onRefusals(refusals);
                     starts.forEach(RunningMove::onAccepted);

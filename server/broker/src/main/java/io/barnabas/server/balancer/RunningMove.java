@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.balancer.Move;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +107,24 @@ final class RunningMove {
         return assignment.isBeingReassigned()
                 && assignment.targetReplicas().equals(move.to())
                 && Set.copyOf(assignment.originReplicas()).equals(Set.copyOf(move.from()));
+    }
+
+    /**
+     * The way out if it waits only for drained brokers, which may never return: in-sync replicas that were to leave take their
+     * places. Such a reassignment ends at once. Empty if there is no need, or if too few replicas are in sync.
+     */
+    Optional<List<Integer>> withoutDrained(@Nullable PartitionImage stored, Set<Integer> drained) {
+        if (stored == null || !isOurs(stored.assignment()) || stored.isr().containsAll(move.to())) {
+            return Optional.empty();
+        }
+        List<Integer> target = new ArrayList<>(move.to());
+        for (int leaving : move.from()) {
+            if (stored.isr().contains(leaving)) {
+                target.replaceAll(id ->
+                        drained.contains(id) && !stored.isr().contains(id) && !target.contains(leaving) ? leaving : id);
+            }
+        }
+        return Optional.of(target).filter(stored.isr()::containsAll);
     }
 
     /** A reassignment keeps a leader that stays a replica. */

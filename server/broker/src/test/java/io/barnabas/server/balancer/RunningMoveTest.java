@@ -2,11 +2,15 @@ package io.barnabas.server.balancer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.balancer.RunningMove.Phase;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +66,22 @@ class RunningMoveTest {
         copy(61_000, 0, 3_000);
 
         assertEquals(40_000, run.writeRate(3_000));
+    }
+
+    @Test
+    void shouldKeepTheLeavingReplicaInsteadOfADrainedOneThatItWaitsFor() {
+        assertEquals(Optional.of(List.of(3, 1)), run.withoutDrained(during(1, 3), Set.of(2)));
+
+        assertEquals(Optional.empty(), run.withoutDrained(during(1, 3), Set.of()), "broker 2 may return");
+        assertEquals(Optional.empty(), run.withoutDrained(during(1, 2), Set.of(2)), "it still copies");
+        assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2)), "it still copies");
+        assertEquals(Optional.empty(), run.withoutDrained(during(3), Set.of(1, 2)), "too few are in sync");
+        assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2, 3)), "too few are in sync");
+    }
+
+    private static PartitionImage during(Integer... isr) {
+        return new PartitionImage(0, DURING)
+                .withRegistration(new PartitionRegistration(new LeaderAndIsr(isr[0], List.of(isr)), 1), 1);
     }
 
     @Test
