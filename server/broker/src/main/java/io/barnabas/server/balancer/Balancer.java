@@ -37,7 +37,10 @@ public final class Balancer implements AutoCloseable {
     private @Nullable BalancerStore store;
     private boolean electing;
     private boolean electAgain;
-    private String lastFailure = "";
+
+    /** Why nobody can be elected, or an empty string. */
+    private volatile String damage = "";
+
     private volatile int leader = NO_LEADER;
     private volatile @Nullable ActiveBalancer active;
 
@@ -138,8 +141,11 @@ public final class Balancer implements AutoCloseable {
         });
     }
 
-    private static ApiException notLeader() {
-        return new ApiException(Errors.NOT_CONTROLLER, "This broker does not run the balancer.");
+    private ApiException notLeader() {
+        String why = damage;
+        return why.isEmpty()
+                ? new ApiException(Errors.NOT_CONTROLLER, "This broker does not run the balancer.")
+                : new ApiException(Errors.INVALID_REQUEST, why);
     }
 
     private @Nullable DescribeBalancerResponseData status() {
@@ -158,10 +164,10 @@ public final class Balancer implements AutoCloseable {
         loop.adopt(store.elect(current == null ? null : current.stored().term()))
                 .whenComplete((election, thrown) -> {
                     if (thrown == null) {
-                        lastFailure = "";
+                        damage = "";
                         follow(election.leader(), election.term());
                     } else {
-                        logFailure(Futures.cause(thrown));
+                        onFailure(Futures.cause(thrown));
                     }
                     loop.schedule(
                             () -> {
@@ -174,13 +180,19 @@ public final class Balancer implements AutoCloseable {
                 });
     }
 
-    private void logFailure(Throwable cause) {
-        if (cause instanceof IllegalArgumentException && !cause.toString().equals(lastFailure)) {
-            LOG.error("The balancer cannot run until its znode is repaired or deleted: {}", cause.getMessage());
+    private void onFailure(Throwable cause) {
+        String why = cause instanceof IllegalArgumentException
+                ? "The balancer cannot run until its znode is repaired or deleted: " + cause.getMessage()
+                : "";
+        if (!why.isEmpty() && !why.equals(damage)) {
+            LOG.error(why);
         } else {
             LOG.debug("The election of the balancer is repeated: {}", cause.toString());
         }
-        lastFailure = cause.toString();
+        damage = why;
+        if (!why.isEmpty()) {
+            follow(NO_LEADER, null);
+        }
     }
 
     private void follow(int elected, BalancerStore.@Nullable Term term) {
