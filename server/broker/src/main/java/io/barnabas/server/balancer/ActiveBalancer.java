@@ -22,6 +22,7 @@ import io.barnabas.server.balancer.Reports.Preview;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -331,6 +333,17 @@ final class ActiveBalancer {
                 .filter(id -> !live.contains(id))
                 .distinct()
                 .forEach(id -> waiting.add("Running moves cannot end until broker " + id + " is back or drained."));
+        runner.runningMoves().stream()
+                .flatMap(run -> Stream.ofNullable(parts.calls().metadata().partition(run.move.partition()))
+                        .flatMap(partition -> partition.offlineReplicas().stream())
+                        .filter(run.move.to()::contains))
+                .filter(live::contains)
+                .distinct()
+                .forEach(id -> waiting.add("Running moves need a log directory of broker " + id
+                        + " that has failed. Repair or drain that broker."));
+        if (runner.runningMoves().stream().anyMatch(run -> Collections.disjoint(run.move.from(), live))) {
+            waiting.add("Running moves cannot copy, because all old replicas of their partitions are down.");
+        }
         return waiting;
     }
 }

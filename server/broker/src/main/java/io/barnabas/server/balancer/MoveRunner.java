@@ -253,7 +253,9 @@ final class MoveRunner implements Survey.Own {
             } else if (phase == Phase.SETTLING && run.needsElection(requireNonNull(state))) {
                 elections.add(name);
             } else if (phase == Phase.COPYING
-&& (isUnwanted(run.move) || run.withoutDrained(state, stored.orders().drained()).isPresent())) {
+                    && (isUnwanted(run.move)
+                            || run.withoutDrained(state, stored.orders().drained())
+                                    .isPresent())) {
                 cancels.add(run);
                 cancelled.add(name);
             }
@@ -263,7 +265,8 @@ final class MoveRunner implements Survey.Own {
             return stored.orders().mode() == Mode.OFF
                     || !Collections.disjoint(
                             move.copies().keySet(), stored.orders().drained())
-                    || move.to().stream().anyMatch(restarts::isDown);
+                    || move.to().stream().anyMatch(restarts::isDown)
+                    || move.from().stream().allMatch(restarts::isDown);
         }
 
         private void admit(Move move) {
@@ -360,11 +363,11 @@ final class MoveRunner implements Survey.Own {
                     }
                 }
                 for (RunningMove run : cancels) {
-PartitionImage state = latest.get(run.move.partition());
-run.withoutDrained(state, stored.orders().drained())
-.or(() -> mayCancel(run, state) ? Optional.of(List.of()) : Optional.empty())
-.ifPresent(target -> targets.put(run.move.partition(), target));
-}
+                    PartitionImage state = latest.get(run.move.partition());
+                    run.withoutDrained(state, stored.orders().drained())
+                            .or(() -> mayCancel(run, state) ? Optional.of(List.of()) : Optional.empty())
+                            .ifPresent(target -> targets.put(run.move.partition(), target));
+                }
                 return calls.reassign(targets).thenAccept(refusals -> {
                     onRefusals(refusals);
                     starts.forEach(RunningMove::onAccepted);

@@ -32,6 +32,7 @@ final class Survey {
     private final Map<Hold, Integer> held = new EnumMap<>(Hold.class);
     private final List<String> obstacles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private int leaderless;
 
     /** Why a partition cannot move for now. */
     private enum Hold {
@@ -119,6 +120,7 @@ final class Survey {
         Set<Integer> live = image.brokers().keySet();
         if (!moving && !live.contains(partition.leader())) {
             // Time alone does not help it.
+            leaderless++;
             return false;
         }
         Hold hold = moving
@@ -135,6 +137,9 @@ final class Survey {
         brokerIds.addAll(drained);
         brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id)));
         held.forEach((hold, count) -> obstacles.add(hold.sentence + count + "."));
+        if (leaderless > 0) {
+            notes.add("Partitions without a leader cannot move: " + leaderless + ".");
+        }
         if (rates.isBlind() && !partitions.isEmpty()) {
             notes.add(
                     "No write rates are known. With an authorizer, the brokers' principal needs Describe on the topics.");
