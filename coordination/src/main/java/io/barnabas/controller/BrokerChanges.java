@@ -152,6 +152,14 @@ final class BrokerChanges {
         }
         List<Notice> notices = new ArrayList<>();
         came.forEach(id -> notices.add(new Notice.BrokerReachable(requireNonNull(after.get(id)))));
+        boolean mayLead = context.partitionsOnBrokers(came).stream()
+                .anyMatch(partition -> context.registration(partition)
+                        .filter(state -> before.containsKey(state.leaderAndIsr().leader()))
+                        .isEmpty());
+        if (mayLead) {
+            // Before the election: Apache's brokers do not follow a leader that they have not heard of.
+            notices.add(new Notice.LiveBrokersChanged());
+        }
         return new Decision(observed, notices, List.of(new BrokerStartup(came)));
     }
 

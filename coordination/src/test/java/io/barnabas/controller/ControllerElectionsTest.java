@@ -223,6 +223,7 @@ class ControllerElectionsTest {
                 disconnect 1
                 to 2: UpdateMetadata v8 brokers=[2] t-0 leader=-2 offline=[1], t-1 leader=-2 offline=[1]
                 connect 1
+                to 2: UpdateMetadata v8 brokers=[1, 2]
                 to 2: UpdateMetadata v8 brokers=[1, 2] t-0 leader=-2, t-1 leader=-2
                 to 1: UpdateMetadata v8 full brokers=[1, 2] t-0 leader=-2, t-1 leader=-2
                 to 1: StopReplica v4 t-0 epoch=-2 delete

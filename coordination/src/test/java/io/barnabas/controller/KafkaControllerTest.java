@@ -191,6 +191,7 @@ class KafkaControllerTest {
         assertEquals(
                 """
                 connect 1
+                to 3: UpdateMetadata v8 brokers=[1, 3]
                 to 3: UpdateMetadata v8 brokers=[1, 3] t-0 leader=-1 offline=[2]
                 may be led uncleanly? [t]
                 to 1: UpdateMetadata v8 full brokers=[1, 3] t-0 leader=-1 offline=[2]
@@ -200,6 +201,8 @@ class KafkaControllerTest {
         assertEquals(
                 """
                 connect 2
+                to 1: UpdateMetadata v8 brokers=[1, 2, 3]
+                to 3: UpdateMetadata v8 brokers=[1, 2, 3]
                 change t-0 leader=2 epoch=3 isr=[2] by=7 from v2
                 to 1: LeaderAndIsr v7 t-0 leader=2 epoch=3 isr=[2]
                 to 1: UpdateMetadata v8 brokers=[1, 2, 3] t-0 leader=2
