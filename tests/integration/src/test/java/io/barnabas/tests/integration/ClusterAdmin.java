@@ -107,7 +107,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Metadata can name a leader that has not created its log yet. If Apache's broker gets ready between a new producer's first
+     * Metadata can name a leader that does not take records yet. If Apache's broker gets ready between a new producer's first
      * two batches, it takes the second and never the first.
      */
     private void awaitServed(String topic) {
@@ -115,12 +115,14 @@ public final class ClusterAdmin implements AutoCloseable {
         Await.until(
                 "the leaders of " + topic + " answer",
                 LIMIT,
-                () -> !get(admin.listOffsets(describe(topic).keySet().stream()
-                                        .collect(Collectors.toMap(
-                                                partition -> new TopicPartition(topic, partition),
-                                                partition -> OffsetSpec.latest())))
-                                .all())
-                        .isEmpty(),
+                () -> {
+                    Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+                    describe(topic).keySet().forEach(i -> ends.put(new TopicPartition(topic, i), OffsetSpec.latest()));
+                    // Produce needs both requests of the controller. ListOffsets needs only LeaderAndIsr,
+                    // and DescribeProducers needs UpdateMetadata too.
+                    get(admin.listOffsets(ends).all());
+                    return !get(admin.describeProducers(ends.keySet()).all()).isEmpty();
+                },
                 cluster::state);
     }
 
