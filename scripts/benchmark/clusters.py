@@ -6,6 +6,7 @@ import signal
 import subprocess
 import time
 
+import balancing
 import loads
 from servers import REPO, wait_for
 
@@ -114,7 +115,9 @@ class ClusterBench:
             if "first-minute" in parts:
                 self.bench.note(f"first minute of {cluster.name}")
                 self.first_minute(cluster)
-        for part, method in (("replicated", self.replicated), ("first-records", self.first_records),
+        # The balancing comes first, because the data of the other parts would hide its imbalance.
+        for part, method in (("balancing", lambda: balancing.run(self.bench, self.clusters)),
+                             ("replicated", self.replicated), ("first-records", self.first_records),
                              ("failover", self.failover), ("restart", self.restart)):
             if part in parts:
                 self.bench.note(f"{part}: two clusters of three brokers")
