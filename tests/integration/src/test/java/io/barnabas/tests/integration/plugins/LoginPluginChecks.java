@@ -155,7 +155,7 @@ abstract class LoginPluginChecks {
         return SaslLogins.module(mechanism) + " required " + options + ";";
     }
 
-    private Map<String, String> client(String listener, String mechanism, String options) {
+    Map<String, String> client(String listener, String mechanism, String options) {
         Map<String, String> settings = certificates.tlsClient();
         settings.put("bootstrap.servers", "127.0.0.1:" + port(1, listener));
         settings.put("security.protocol", listener.equals("BUILTIN") ? "SASL_SSL" : "SASL_PLAINTEXT");
@@ -322,19 +322,24 @@ abstract class LoginPluginChecks {
     }
 
     private void assertToolIsSuperUser(Map<String, String> settings) {
+        runTool(settings, 0, "kafka-acls.sh", "--list");
+    }
+
+    RunningProcess runTool(Map<String, String> settings, int status, String script, String action) {
         Path file = Installation.write(
                 work.resolve("tool.properties"),
                 settings.entrySet().stream().map(Object::toString).toArray(String[]::new));
         try (RunningProcess tool = Installation.start(
                 work,
                 environment,
-                "kafka-acls.sh",
+                script,
                 "--bootstrap-server",
                 settings.get("bootstrap.servers"),
                 "--command-config",
                 file.toString(),
-                "--list")) {
-            assertEquals(0, tool.awaitExit(LIMIT), tool::transcript);
+                action)) {
+            assertEquals(status, tool.awaitExit(LIMIT), tool::transcript);
+            return tool;
         }
     }
 }

@@ -3,10 +3,14 @@ package io.barnabas.tests.integration.plugins;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.ClusterAdmin;
+import io.barnabas.tests.integration.ClusterBroker;
 import io.barnabas.tests.integration.Product;
+import io.barnabas.tests.integration.RunningProcess;
+import io.barnabas.tests.integration.WireClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -14,11 +18,23 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
 /** Login plugins in Barnabas, with the checks that only it passes. */
@@ -65,6 +81,48 @@ class LoginPluginsIT extends LoginPluginChecks {
 
     private void awaitLog(String text) {
         cluster.broker(1).process().awaitLine(text, LIMIT);
+    }
+
+    @Test
+    void shouldBalanceWithTheLoginOfTheBrokersOnlyForAUserWithPermission() {
+        try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
+            // Given
+            admin.create("uneven", Collections.nCopies(8, List.of(1)));
+            Map<String, String> bob = client("DIRECTORY", "PLAIN", "username=bob password=\"bob-directory\"");
+            allowBob(admin, AclOperation.DESCRIBE);
+            runTool(bob, 0, "kafka-balance.sh", "--status");
+
+            // When he has no Alter on the cluster
+            RunningProcess refused = runTool(bob, 1, "kafka-balance.sh", "--execute");
+
+            // Then
+            assertTrue(refused.said("is not authorized"), refused::transcript);
+
+            // When he has
+            allowBob(admin, AclOperation.ALTER);
+            runTool(bob, 0, "kafka-balance.sh", "--execute");
+
+            // Then
+            Await.until("broker 2 leads a partition", LIMIT, () -> admin.describe("uneven").values().stream()
+                    .anyMatch(partition -> partition.leader().id() == 2));
+        }
+    }
+
+    /** Waits until both brokers know the ACL. */
+    private void allowBob(ClusterAdmin admin, AclOperation operation) {
+        AclBinding acl = new AclBinding(
+                new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL),
+                new AccessControlEntry("User:bob@plain", "*", operation, AclPermissionType.ALLOW));
+        ClusterAdmin.get(admin.admin().createAcls(List.of(acl)).all());
+        DescribeAclsRequestData request =
+                new DescribeAclsRequest.Builder(acl.toFilter()).build().data();
+        for (ClusterBroker broker : cluster.brokers()) {
+            try (WireClient client = new WireClient(broker.port(), "test")) {
+                Await.until("the ACL is known", LIMIT, () -> !((DescribeAclsResponseData) client.ask(request, 3))
+                        .resources()
+                        .isEmpty());
+            }
+        }
     }
 
     @Test
