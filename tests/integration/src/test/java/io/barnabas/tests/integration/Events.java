@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -69,11 +70,22 @@ public final class Events {
     /** The same with further settings of the consumer. */
     static Map<Integer, List<ConsumerRecord<String, String>>> read(
             String bootstrap, String topic, Map<String, String> further) {
+        Map<Integer, List<ConsumerRecord<String, String>>> found = new TreeMap<>();
+        forEach(bootstrap, topic, further, record -> found.computeIfAbsent(record.partition(), p -> new ArrayList<>())
+                .add(record));
+        return found;
+    }
+
+    /** Passes the records on one by one, for a topic that does not fit into the heap. */
+    static void forEach(
+            String bootstrap,
+            String topic,
+            Map<String, String> further,
+            Consumer<ConsumerRecord<String, String>> action) {
         Map<String, Object> settings = new HashMap<>(further);
         settings.put("bootstrap.servers", bootstrap);
         settings.put("auto.offset.reset", "earliest");
         settings.put("enable.auto.commit", "false");
-        Map<Integer, List<ConsumerRecord<String, String>>> found = new TreeMap<>();
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = partitions(consumer, topic);
@@ -81,17 +93,17 @@ public final class Events {
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             long deadline = System.nanoTime() + READ_LIMIT.toNanos();
+            int read = 0;
             while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
                 if (System.nanoTime() > deadline) {
-                    throw new AssertionError("did not reach " + ends + ", read "
-                            + found.values().stream().mapToInt(List::size).sum());
+                    throw new AssertionError("did not reach " + ends + ", read " + read);
                 }
-                consumer.poll(Duration.ofMillis(200))
-                        .forEach(record -> found.computeIfAbsent(record.partition(), p -> new ArrayList<>())
-                                .add(record));
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
+                    action.accept(record);
+                    read++;
+                }
             }
         }
-        return found;
     }
 
     /** Apache's broker answers for a moment after its start as if there were no brokers; whoever reads waits that out. */

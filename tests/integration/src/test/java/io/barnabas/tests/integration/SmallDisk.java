@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +41,9 @@ final class SmallDisk implements AutoCloseable {
     /** Writes a file of zeros until at most {@code leave} bytes are free. With 0, writes until the disk is full. */
     void fillUp(long leave) throws IOException {
         byte[] zeros = new byte[4096];
+        FileStore volume = Files.getFileStore(mountPoint);
         try (OutputStream out = Files.newOutputStream(filler())) {
-            while (leave == 0 || usableBytes() > leave) {
+            while (leave == 0 || volume.getUsableSpace() > leave) {
                 out.write(zeros);
             }
         } catch (IOException e) {
