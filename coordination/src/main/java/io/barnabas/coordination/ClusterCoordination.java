@@ -1,9 +1,12 @@
 package io.barnabas.coordination;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.metadata.PartitionImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +79,9 @@ public interface ClusterCoordination extends AutoCloseable {
 
     /** Reads the facts about a partition's election. Empty if the store has another leader epoch of the partition. */
     CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition);
+
+    /** Reads the replicas and the state of partitions. Leaves out those that are missing, or whose topic has another id. */
+    CompletableFuture<Map<TopicPartition, PartitionImage>> storedPartitions(Map<TopicPartition, Uuid> topicIds);
 
     /**
      * Finds brokers that keep features from being enabled.

@@ -14,15 +14,10 @@ import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
-import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.metadata.PartitionRegistration;
-import io.barnabas.metadata.ReplicaAssignment;
-import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,29 +120,14 @@ final class StoreBalancerStore implements BalancerStore {
 
         @Override
         public CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> wanted) {
-            List<TopicPartition> partitions = List.copyOf(wanted);
-            List<String> topics =
-                    partitions.stream().map(TopicPartition::topic).distinct().toList();
-            // One by one, because the node of a topic can be large.
-            CompletableFuture<List<Optional<Node>>> topicNodes = Futures.values(topics.stream()
-                    .map(topic -> Futures.optional(store.get(TopicZNode.path(topic))))
-                    .toList());
-            CompletableFuture<List<Optional<Node>>> states = store.getAll(
-                    partitions.stream().map(TopicPartitionZNode::statePath).toList());
+            CompletableFuture<Map<TopicPartition, PartitionImage>> found =
+                    StoredPartitions.read(store, wanted, (partition, topic) -> true);
             CompletableFuture<Optional<Stat>> fence = store.exists(BalancerZNode.STATE, null);
-            return Futures.all(List.of(topicNodes, states, fence)).thenApply(nothing -> {
+            return Futures.all(List.of(found, fence)).thenApply(nothing -> {
                 if (fence.join().filter(stat -> stat.version() == version).isEmpty()) {
                     throw new CoordinationException("Another broker runs the balancer now");
                 }
-                Map<String, TopicAssignment> assignments = new HashMap<>();
-                for (int i = 0; i < topics.size(); i++) {
-                    String topic = topics.get(i);
-                    topicNodes
-                            .join()
-                            .get(i)
-                            .ifPresent(node -> assignments.put(topic, TopicZNode.decode(topic, node.data())));
-                }
-                return images(partitions, assignments, states.join());
+                return found.join();
             });
         }
 
@@ -160,26 +140,5 @@ final class StoreBalancerStore implements BalancerStore {
             }
             return configs.alter(entity, change, checks);
         }
-    }
-
-    private static Map<TopicPartition, PartitionImage> images(
-            List<TopicPartition> partitions, Map<String, TopicAssignment> topics, List<Optional<Node>> states) {
-        Map<TopicPartition, PartitionImage> images = new HashMap<>();
-        for (int i = 0; i < partitions.size(); i++) {
-            TopicPartition name = partitions.get(i);
-            TopicAssignment topic = topics.get(name.topic());
-            ReplicaAssignment assignment =
-                    topic == null ? null : topic.partitions().get(name.partition());
-            Node state = states.get(i).orElse(null);
-            if (assignment != null && state != null) {
-                PartitionRegistration registration = TopicPartitionZNode.decode(
-                        name, state.data(), state.stat().version());
-                images.put(
-                        name,
-                        new PartitionImage(name.partition(), assignment)
-                                .withRegistration(registration, state.stat().mzxid()));
-            }
-        }
-        return images;
     }
 }

@@ -2,6 +2,8 @@ package io.barnabas.coordination.broker;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BrokerChannel;
@@ -40,6 +42,7 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -194,6 +197,13 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition) {
         return StoredElections.read(store, partition);
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, PartitionImage>> storedPartitions(Map<TopicPartition, Uuid> topicIds) {
+        return StoredPartitions.read(store, topicIds.keySet(), (partition, topic) -> topic.topicId()
+                .filter(id -> id.equals(topicIds.get(partition)))
+                .isPresent());
     }
 
     @Override

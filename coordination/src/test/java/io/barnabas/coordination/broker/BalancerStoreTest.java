@@ -30,13 +30,17 @@ import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdminConfig;
+import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -149,6 +153,21 @@ class BalancerStoreTest {
                 () -> value(term.alterConfig(ConfigEntity.topic("t"), all -> Map.of("a", "b"))));
 
         assertEquals(Map.of(), value(brokers.get(0).configStore().read(ConfigEntity.topic("t"))));
+    }
+
+    @Test
+    void shouldReadAPartitionOnlyWithTheIdOfItsTopic() {
+        ClusterCoordination broker = brokers.get(0);
+        Uuid id = only(broker.topicAdmin().createTopics(List.of(topic("t", 1, 1)), false))
+                .topicId();
+        assertEquals(Map.of(), value(broker.storedPartitions(Map.of(T0, id))), "it has no state yet");
+        String state = TopicPartitionZNode.statePath(T0);
+        value(Futures.createMissing(store, List.of(TopicZNode.path("t") + "/partitions", state.replace("/state", ""))));
+        byte[] data = TopicPartitionZNode.encode(new PartitionRegistration(new LeaderAndIsr(2, List.of(2)), 1));
+        value(store.multi(List.of(Write.create(state, data))));
+
+        assertEquals(2, value(broker.storedPartitions(Map.of(T0, id))).get(T0).leader());
+        assertEquals(Map.of(), value(broker.storedPartitions(Map.of(T0, new Uuid(8, 8)))));
     }
 
     @Test

@@ -41,6 +41,7 @@ import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.StrayLogs;
 import io.barnabas.server.security.token.DelegationTokens;
 import io.barnabas.server.share.DeliveryMetrics;
 import io.barnabas.server.share.DeliveryServices;
@@ -129,6 +130,7 @@ public final class BrokerFeatures {
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
                 createTokens(),
+                createStrayLogs(),
                 createBalancer(endPoints));
     }
 
@@ -326,6 +328,23 @@ public final class BrokerFeatures {
                 services -> DelegationTokenHandlers.of(tokens),
                 services -> tokens.start(services::isController),
                 tokens.loaded(),
+                () -> {});
+    }
+
+    private Feature createStrayLogs() {
+        BrokerExecutors executors = ports.executors();
+        StrayLogs strays = new StrayLogs(
+                brokerId,
+                ports.logs(),
+                metadataCache,
+                replicaManager::hasRole,
+                ports.coordination()::storedPartitions,
+                executors.stateChanges());
+        return new Feature(
+                "the stray logs",
+                services -> List.of(),
+                services -> strays.start(executors.logScheduler()),
+                NOTHING_TO_LOAD,
                 () -> {});
     }
 

@@ -88,6 +88,13 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
+    public Map<TopicPartition, Uuid> topicIds() {
+        Map<TopicPartition, Uuid> ids = new HashMap<>();
+        logManager.allLogs().forEach(log -> log.topicId().ifPresent(id -> ids.put(log.topicPartition(), id)));
+        return ids;
+    }
+
+    @Override
     public List<Directory> describe() {
         Map<LogDir, Map<TopicPartition, LogDescription>> logs = new HashMap<>();
         for (UnifiedLog log : logManager.allLogs()) {

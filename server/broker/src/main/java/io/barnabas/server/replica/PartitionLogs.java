@@ -82,6 +82,9 @@ public interface PartitionLogs {
     /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */
     void forget(String topic);
 
+    /** The topic ids of the loaded logs that have one. It does not access the disk. */
+    Map<TopicPartition, Uuid> topicIds();
+
     /** All directories with their logs. */
     List<Directory> describe();
 

@@ -205,6 +205,11 @@ public final class ReplicaManager {
         return stopper.apply(request);
     }
 
+    /** Whether a partition is hosted, or has a role that waits for its log. Blocks. */
+    public synchronized boolean hasRole(TopicPartition tp) {
+        return partitions.get(tp) != null || waitingRoles.contains(tp);
+    }
+
     /** UpdateMetadata: the image of the cluster changes, and replicas that have moved to other brokers stop. Blocks. */
     public synchronized UpdateMetadataResponseData updateMetadata(UpdateMetadataRequestData request) {
         Errors refusal = admit(request.controllerEpoch(), request.brokerEpoch());

@@ -211,7 +211,7 @@ public final class TestBroker implements AutoCloseable {
     private ClusterCoordination coordination() {
         InvocationHandler fakes = (proxy, method, args) -> switch (method.getName()) {
             case "producerIdAllocator", "configStore" -> cluster;
-            case "featureObstacles" -> CompletableFuture.completedFuture(Map.of());
+            case "featureObstacles", "storedPartitions" -> CompletableFuture.completedFuture(Map.of());
             case "balancerStore" ->
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
             case "addSessionListener" -> null;

@@ -22,6 +22,7 @@ final class FakeLogs implements PartitionLogs {
     final List<TopicPartition> wanted = new ArrayList<>();
     final List<TopicPartition> deleted = new ArrayList<>();
     final Set<String> prepared = new HashSet<>();
+    final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
     int checkpoints;
 
     /** If set, the log of every partition. */
@@ -64,6 +65,11 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public void forget(String topic) {
         prepared.remove(topic);
+    }
+
+    @Override
+    public Map<TopicPartition, Uuid> topicIds() {
+        return Map.copyOf(topicIds);
     }
 
     @Override
