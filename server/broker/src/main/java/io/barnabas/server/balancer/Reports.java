@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Puts moves and loads into DescribeBalancer's terms. */
 final class Reports {
@@ -32,7 +31,7 @@ final class Reports {
                     notesOf(survey, plan),
                     survey.obstacles(),
                     survey.snapshot().brokers().stream()
-                            .map(each -> broker(each, survey.logDirs().get(each.id()), plan))
+                            .map(each -> broker(each, survey, plan))
                             .toList());
         }
 
@@ -109,7 +108,8 @@ final class Reports {
         return bytesLeft.isEmpty() ? 0 : MS_PER_MOVE + (long) (1000.0 * most / throttle);
     }
 
-    private static BalancerBroker broker(Snapshot.Broker broker, @Nullable LogDirs measured, Plan plan) {
+    private static BalancerBroker broker(Snapshot.Broker broker, Survey survey, Plan plan) {
+        LogDirs measured = survey.logDirs().get(broker.id());
         Plan.Load after = requireNonNull(plan.after().get(broker.id()));
         BalancerBroker report = new BalancerBroker()
                 .setBrokerId(broker.id())
@@ -124,11 +124,17 @@ final class Reports {
                             .setTotalBytes(dir.totalBytes())
                             .setUsableBytes(dir.usableBytes())
                             .setBytes(dir.logBytes())
-                            .setBytesAfter(after.bytesByDir().getOrDefault(path, 0L))));
+                            .setBytesAfter(
+                                    after.bytesByDir().getOrDefault(path, 0L) + survey.strayBytes(broker.id(), path))));
             report.now()
                     .setBytes(report.logDirs().stream()
                             .mapToLong(BalancerLogDir::bytes)
                             .sum());
+            report.after()
+                    .setBytes(after.bytes()
+                            + measured.dirs().keySet().stream()
+                                    .mapToLong(path -> survey.strayBytes(broker.id(), path))
+                                    .sum());
         }
         return report;
     }

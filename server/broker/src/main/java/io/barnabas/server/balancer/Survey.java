@@ -29,6 +29,7 @@ final class Survey {
     private final List<Snapshot.Broker> brokers = new ArrayList<>();
     private final List<Snapshot.Partition> partitions = new ArrayList<>();
     private final Map<Integer, Integer> operatorsCopies = new HashMap<>();
+    private final Map<Integer, Map<String, Long>> strays = new HashMap<>();
     private final Map<Hold, Integer> held = new EnumMap<>(Hold.class);
     private final List<String> obstacles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -160,16 +161,41 @@ final class Survey {
         }
         List<Snapshot.LogDir> dirs = new ArrayList<>();
         if (described != null) {
-            described
-                    .dirs()
-                    .forEach((path, dir) -> dirs.add(new Snapshot.LogDir(
-                            path,
-                            dir.totalBytes(),
-                            Math.max(0, dir.totalBytes() - dir.usableBytes() - dir.logBytes()))));
+            addStrays(id, described);
+            described.dirs().forEach((path, dir) -> {
+                long replicaBytes = dir.logBytes() - strayBytes(id, path);
+                dirs.add(new Snapshot.LogDir(
+                        path, dir.totalBytes(), Math.max(0, dir.totalBytes() - dir.usableBytes() - replicaBytes)));
+            });
         }
         String rack = registration == null ? null : registration.rack().orElse(null);
         brokers.add(
                 new Snapshot.Broker(id, rack, described != null, silent || graceMs > 0, drained.contains(id), dirs));
+    }
+
+    /** Logs that are no replicas take room, but no move can free it. */
+    private void addStrays(int id, LogDirs described) {
+        Map<String, Long> bytes = new HashMap<>();
+        described.logs().forEach((name, log) -> {
+            PartitionImage partition = image.partition(name);
+            boolean assigned =
+                    (partition != null && partition.replicas().contains(id)) || reassignments.containsKey(name);
+            if (!assigned && log.bytes() > 0) {
+                bytes.merge(log.dir(), log.bytes(), Long::sum);
+            }
+        });
+        if (!bytes.isEmpty()) {
+            strays.put(id, bytes);
+            notes.add(
+                    "Broker " + id + " has "
+                            + bytes.values().stream().mapToLong(Long::longValue).sum()
+                            + " bytes in logs that are no longer its replicas. If they stay, stop it and delete their folders.");
+        }
+    }
+
+    /** The size of the logs in a log directory that are no replicas of its broker. */
+    long strayBytes(int broker, String path) {
+        return strays.getOrDefault(broker, Map.of()).getOrDefault(path, 0L);
     }
 
     Snapshot snapshot() {
