@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -47,6 +48,7 @@ class BalancerIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "orders";
     private static final String CANCELLED = "the balancer has cancelled it";
+    private static final Pattern FOR_COUNTS = Pattern.compile("Moving " + TOPIC + "-(\\d+) .* replicas than the mean");
     private static final int PARTITIONS = 60;
     private static final int PER_SECOND = 60;
     private static final List<Integer> BROKERS = List.of(1, 2, 3, 4);
@@ -159,6 +161,7 @@ class BalancerIT {
         assertTrue(isEven(), this::state);
         assertFewMovesSince(before);
         assertRoundsMoveNothing(10);
+        assertStrayLogsAreReported();
     }
 
     /** Fails if broker 4 has got its bytes too early. A slow machine cannot cause that. */
@@ -200,24 +203,49 @@ class BalancerIT {
         before.forEach(copies::remove);
         List<Replica> added = replicas();
         added.removeAll(before);
-        if (cluster.brokers().stream().anyMatch(broker -> broker.transcript().contains(CANCELLED))) {
+        String output =
+                cluster.brokers().stream().map(ClusterBroker::transcript).collect(Collectors.joining("\n"));
+        if (output.contains(CANCELLED)) {
             // On a slow machine a killed broker counts as down, and the moves that need it are rightly cancelled.
             System.out.println("Moves were cancelled, so only the copies that have stayed are counted");
             copies.clear();
             copies.addAll(added);
         }
-        assertEquals(Set.copyOf(added), Set.copyOf(copies), "each copy stays where it was made");
-        assertEquals(added.size(), copies.size(), () -> "each copy is made once: " + copies);
-
-        long moved = copies.stream()
-                .mapToLong(copy -> observer.sizes(copy.broker()).get(copy.partition()))
-                .sum();
+        Map<Integer, Long> sizes = new HashMap<>();
+        BROKERS.forEach(id -> sizes.putAll(observer.sizes(id)));
+        long moved =
+                copies.stream().mapToLong(copy -> sizes.get(copy.partition())).sum();
         List<Long> bytes = BROKERS.stream().map(observer::bytes).toList();
         double necessary = bytes.stream().mapToLong(Long::longValue).average().orElseThrow();
         System.out.printf(
                 "%d copies moved %.2f times the necessary bytes. The brokers have %s%n",
                 copies.size(), moved / necessary, bytes);
         assertTrue(moved <= 1.3 * necessary, () -> moved + " bytes moved: " + copies);
+
+        // To even out the counts, a later plan takes the smallest replicas, also those that an interrupted plan has
+        // moved.
+        Set<Integer> forCounts = FOR_COUNTS
+                .matcher(output)
+                .results()
+                .map(match -> Integer.valueOf(match.group(1)))
+                .collect(Collectors.toSet());
+        copies.removeIf(copy -> forCounts.contains(copy.partition()));
+        added.removeIf(replica -> forCounts.contains(replica.partition()));
+        assertEquals(Set.copyOf(added), Set.copyOf(copies), "each copy stays where it was made");
+        assertEquals(added.size(), copies.size(), () -> "each copy is made once: " + copies);
+    }
+
+    /** Apache's broker usually has some by now. */
+    private void assertStrayLogsAreReported() {
+        Map<Integer, Long> strays = observer.logs(1);
+        strays.keySet().removeAll(observer.sizes(1).keySet());
+        long bytes = strays.values().stream().mapToLong(Long::longValue).sum();
+        System.out.println("Apache's broker has kept the stray logs " + strays.keySet());
+        List<String> notes = balancer(true).notes();
+        assertEquals(
+                bytes > 0,
+                notes.stream().anyMatch(note -> note.startsWith("Broker 1 has " + bytes + " bytes")),
+                notes::toString);
     }
 
     private void assertRoundsMoveNothing(int rounds) {
@@ -428,6 +456,9 @@ class BalancerIT {
                             .allMatch(broker -> broker.state().equals("up"));
         });
         assertFalse(observer.isMoving(), this::state);
+        await(
+                "our brokers have no logs but their replicas",
+                () -> BROKERS.stream().mapToInt(id -> observer.sizes(id).size()).sum() == 2 * PARTITIONS);
         Await.until(
                 "only the operator's throttles are set",
                 LIMIT,

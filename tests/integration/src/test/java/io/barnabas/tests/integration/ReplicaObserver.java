@@ -43,11 +43,20 @@ final class ReplicaObserver {
     }
 
     /**
-     * The bytes of each replica on a running broker, by partition. It leaves out the logs that are no longer assigned to the
-     * broker: both products keep those that have moved away while the broker was down.
+     * The bytes of each replica on a running broker, by partition. For Apache's broker it leaves out the logs that have moved
+     * away while the broker was down, because that broker never deletes them.
      */
     Map<Integer, Long> sizes(int broker) {
-        Map<Integer, List<Integer>> assignment = assignment();
+        Map<Integer, Long> sizes = logs(broker);
+        if (cluster.broker(broker).product() == Product.APACHE) {
+            Map<Integer, List<Integer>> assignment = assignment();
+            sizes.keySet().removeIf(partition -> !assignment.get(partition).contains(broker));
+        }
+        return sizes;
+    }
+
+    /** The bytes of all its logs, by partition. */
+    Map<Integer, Long> logs(int broker) {
         Map<Integer, Long> sizes = new TreeMap<>();
         for (LogDirDescription logDir : get(admin.admin()
                         .describeLogDirs(Set.of(broker))
@@ -55,8 +64,7 @@ final class ReplicaObserver {
                 .get(broker)
                 .values()) {
             logDir.replicaInfos().forEach((partition, replica) -> {
-                if (partition.topic().equals(topic)
-                        && assignment.get(partition.partition()).contains(broker)) {
+                if (partition.topic().equals(topic)) {
                     sizes.put(partition.partition(), replica.size());
                 }
             });
