@@ -1,5 +1,6 @@
-"""The latency of a producer while the balancer moves its partitions with the default throttle, and before that."""
+"""The latency of a producer while the balancer moves its partitions with the default throttle, and before that. And the planner's time."""
 
+import subprocess
 import time
 
 import loads
@@ -10,6 +11,7 @@ PARTITIONS = 24
 RECORDS = 720_000
 RATE = 2000
 SECONDS = 12
+PLANNED_PARTITIONS = 200_000
 
 
 def run(bench, clusters):
@@ -18,6 +20,16 @@ def run(bench, clusters):
         for number in range(min(bench.options.rounds, 3)):
             for cluster in clusters if number % 2 == 0 else clusters[::-1]:
                 bench.record(cluster, measure(cluster, producer, f"balancing-{number}", number == 0))
+    for cluster in clusters:
+        time_planner(bench, cluster)
+
+
+def time_planner(bench, cluster):
+    rounds = subprocess.run(["java", "-Xmx1G", "-cp", f"{cluster.members[1].home}/scripts/distribution/target/libs/*",
+                             loads.HERE / "PlannerTime.java", str(PLANNED_PARTITIONS), str(bench.options.rounds + 1)],
+                            capture_output=True, text=True, check=True, timeout=600).stdout.splitlines()
+    for number, line in enumerate(rounds):
+        bench.record(cluster, {f"plan for {PLANNED_PARTITIONS} partitions, {'warm' if number else 'first'}, ms": int(line.split()[0])})
 
 
 def has_balancer(member):
