@@ -97,7 +97,12 @@ public enum ApiKeys {
     ALTER_SHARE_GROUP_OFFSETS(ApiMessageType.ALTER_SHARE_GROUP_OFFSETS),
     DELETE_SHARE_GROUP_OFFSETS(ApiMessageType.DELETE_SHARE_GROUP_OFFSETS),
     DESCRIBE_BALANCER(ApiMessageType.DESCRIBE_BALANCER),
-    ALTER_BALANCER(ApiMessageType.ALTER_BALANCER);
+    ALTER_BALANCER(ApiMessageType.ALTER_BALANCER),
+    DESCRIBE_ENCRYPTION(ApiMessageType.DESCRIBE_ENCRYPTION),
+    REWRAP_KEYS(ApiMessageType.REWRAP_KEYS),
+    PREVIEW_ERASURE(ApiMessageType.PREVIEW_ERASURE),
+    ERASE_RECORDS(ApiMessageType.ERASE_RECORDS),
+    DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";

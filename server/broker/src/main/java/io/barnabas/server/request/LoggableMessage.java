@@ -18,10 +18,10 @@ public final class LoggableMessage {
 
     /**
      * Fields that let their reader log in as another user: SASL tokens, the HMACs of delegation tokens, and SCRAM
-     * credentials. An envelope contains another request.
+     * credentials. An envelope contains another request. With the secret and the hashes of an erasure, its keys could be guessed.
      */
     private static final Set<String> SECRETS =
-            Set.of("authBytes", "hmac", "salt", "saltedPassword", "requestData", "responseData");
+            Set.of("authBytes", "hmac", "salt", "saltedPassword", "requestData", "responseData", "secret", "hashes");
 
     private static final byte BROKER_LOGGER = 8;
 

@@ -38,6 +38,7 @@ public final class LogConfig {
     private final long deleteRetentionMs;
     private final int minInSyncReplicas;
     private final boolean uncleanLeaderElectionEnable;
+    private final boolean encrypted;
     private final boolean preallocate;
     private final boolean messageDownconversionEnable;
     private final String compressionType;
@@ -72,7 +73,8 @@ public final class LogConfig {
         deleteRetentionMs = longValue(LogConfigKeys.DELETE_RETENTION_MS, DAY_MS);
         minInSyncReplicas = intValue(LogConfigKeys.MIN_IN_SYNC_REPLICAS, 1);
         uncleanLeaderElectionEnable = booleanValue(LogConfigKeys.UNCLEAN_LEADER_ELECTION_ENABLE, false);
-        preallocate = booleanValue(LogConfigKeys.PREALLOCATE, false);
+        encrypted = booleanValue(LogConfigKeys.ENCRYPTION, false);
+        preallocate = booleanValue(LogConfigKeys.PREALLOCATE, false) && !encrypted;
         messageDownconversionEnable = booleanValue(LogConfigKeys.MESSAGE_DOWNCONVERSION_ENABLE, true);
         compressionType = stringValue(LogConfigKeys.COMPRESSION_TYPE, "producer");
         messageTimestampType = TimestampType.forName(stringValue(LogConfigKeys.MESSAGE_TIMESTAMP_TYPE, "CreateTime"));
@@ -261,6 +263,11 @@ public final class LogConfig {
     /** Whether keys and values must begin with known schema ids. */
     public SchemaFields schemaFields() {
         return schemaFields;
+    }
+
+    /** Whether segments should be encrypted. Older ones follow in the background. */
+    public boolean encrypted() {
+        return encrypted;
     }
 
     private int intValue(String key, int fallback) {

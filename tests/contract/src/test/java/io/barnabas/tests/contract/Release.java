@@ -19,12 +19,13 @@ final class Release {
 
     /** Whether the API or message class of this name comes from the release. */
     static boolean defines(String name) {
-        return !name.contains("Balancer")
-                && name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
+        return name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
     }
 
     static List<ApiKeys> apis() {
-        return Stream.of(ApiKeys.values()).filter(api -> defines(api.name)).toList();
+        return Stream.of(ApiKeys.values())
+                .filter(api -> !api.isPrivate() && defines(api.name))
+                .toList();
     }
 
     static List<Errors> errors() {

@@ -1,0 +1,87 @@
+package io.barnabas.common.record;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Record keys that are known only by their keyed hashes: the first 16 bytes of HMAC-SHA256 (RFC 2104). Immutable. */
+public final class KeyHashes {
+    /** The length of a secret. */
+    public static final int SECRET_BYTES = 32;
+    /** So many hashes fit into one znode, with room to spare. */
+    public static final int MAX_KEYS = 10_000;
+
+    private static final int HASH_BYTES = 16;
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private final byte[] secret;
+    private final byte[] hashes;
+
+    /**
+     * @param hashes one after the other
+     * @throws IllegalArgumentException if a length is wrong
+     */
+    public KeyHashes(byte[] secret, byte[] hashes) {
+        if (secret.length != SECRET_BYTES || hashes.length % HASH_BYTES != 0) {
+            throw new IllegalArgumentException(
+                    "A secret has " + SECRET_BYTES + " bytes, and a hash " + HASH_BYTES + ".");
+        }
+        if (hashes.length == 0 || hashes.length > MAX_KEYS * HASH_BYTES) {
+            throw new IllegalArgumentException("A request has 1 to " + MAX_KEYS + " keys.");
+        }
+        this.secret = secret.clone();
+        this.hashes = hashes.clone();
+    }
+
+    /**
+     * @param secret random, and used only once
+     * @throws IllegalArgumentException if there are no keys, or too many
+     */
+    public static KeyHashes of(byte[] secret, Collection<byte[]> keys) {
+        Mac mac = mac(secret);
+        ByteBuffer hashes = ByteBuffer.allocate(keys.size() * HASH_BYTES);
+        keys.forEach(key -> hashes.put(mac.doFinal(key), 0, HASH_BYTES));
+        return new KeyHashes(secret, hashes.array());
+    }
+
+    public byte[] secret() {
+        return secret.clone();
+    }
+
+    public byte[] hashes() {
+        return hashes.clone();
+    }
+
+    /** The number of keys. */
+    public int size() {
+        return hashes.length / HASH_BYTES;
+    }
+
+    /** Tells whether the remaining bytes of a buffer are one of the keys, and leaves the buffer as it is. For one thread. */
+    public Predicate<ByteBuffer> newMatcher() {
+        Set<ByteBuffer> known = new HashSet<>();
+        for (int at = 0; at < hashes.length; at += HASH_BYTES) {
+            known.add(ByteBuffer.wrap(hashes, at, HASH_BYTES));
+        }
+        Mac mac = mac(secret);
+        return key -> {
+            mac.update(key.duplicate());
+            return known.contains(ByteBuffer.wrap(mac.doFinal(), 0, HASH_BYTES));
+        };
+    }
+
+    private static Mac mac(byte[] secret) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(secret, ALGORITHM));
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every JDK has " + ALGORITHM, e);
+        }
+    }
+}
