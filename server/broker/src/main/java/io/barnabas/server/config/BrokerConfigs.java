@@ -9,6 +9,7 @@ import io.barnabas.server.config.DescribedConfig.Synonym;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class BrokerConfigs {
             Consumer<String> onIgnored) {
         Map<String, String> usable = new TreeMap<>(stored);
         usable.keySet().removeIf(name -> {
-            boolean fixed = BrokerConfigDef.DEF.key(name).isPresent() && !isDynamic(name);
+            boolean fixed = (BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)) && !isDynamic(name);
             if (fixed) {
                 onIgnored.accept("Stored configuration " + name + " is ignored: it cannot change while a broker runs.");
             }

@@ -151,6 +151,11 @@ final class ConfigAdvice {
         } catch (ConfigException e) {
             refusals.add(e.explanation());
         }
+        try {
+            MasterKeyConfig.of(config);
+        } catch (ConfigException e) {
+            refusals.add(e.explanation());
+        }
         return refusals;
     }
 

@@ -11,6 +11,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Settings that Apache Kafka does not have. Its brokers ignore them with a warning, so that one server.properties serves
@@ -125,7 +126,7 @@ public final class BarnabasConfigs {
                     "The balancer does not even out the bytes of a broker or log directory that is closer to the mean than this.")
             .atLeast(1);
 
-    public static final ConfigDef DEF = ConfigDef.of(List.of(
+    private static final List<ConfigKey<?>> KEYS = List.of(
             ALLOW_UNSIGNED_TOKENS,
             FAILURE_DETECTION_ENABLE,
             FAILURE_DETECTION_PROBES,
@@ -143,7 +144,10 @@ public final class BarnabasConfigs {
             HTTP_ACTIONS,
             BALANCER_INTERVAL_MS,
             BALANCER_RESTART_GRACE_MS,
-            BALANCER_MIN_BYTES));
+            BALANCER_MIN_BYTES);
+
+    public static final ConfigDef DEF =
+            ConfigDef.of(Stream.concat(KEYS.stream(), MasterKeyConfigs.KEYS.stream()).toList());
 
     private BarnabasConfigs() {}
 }

@@ -8,7 +8,6 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
-import io.barnabas.common.security.tls.TlsKeys;
 import io.barnabas.storage.log.LogConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,18 +53,7 @@ public final class SchemaConfigs {
                                 "Place of the user name and password for the schema registry: URL or USER_INFO.")
                         .oneOf("URL", "USER_INFO"),
                 password(USER_INFO, MEDIUM, "User name and password for the schema registry: user:password.")));
-        for (ConfigKey<?> key : TlsKeys.ofClients()) {
-            keys.add(new ConfigKey<>(
-                    PREFIX + key.name(),
-                    key.type(),
-                    key.defaultValue(),
-                    key.importance(),
-                    key.doc(),
-                    key.validator(),
-                    key.dynamicMode(),
-                    key.internal(),
-                    key.required()));
-        }
+        keys.addAll(SslConfigs.ofClient(PREFIX));
         return keys;
     }
 }

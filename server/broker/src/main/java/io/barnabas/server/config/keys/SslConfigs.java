@@ -9,6 +9,8 @@ import static io.barnabas.common.config.Importance.LOW;
 import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.security.tls.TlsKeys;
+import java.util.ArrayList;
 import java.util.List;
 
 /** TLS. */
@@ -77,4 +79,22 @@ public final class SslConfigs {
                     .perBroker());
 
     private SslConfigs() {}
+
+    /** The settings with which the broker is the client of another service. Their names begin with the prefix. */
+    static List<ConfigKey<?>> ofClient(String prefix) {
+        List<ConfigKey<?>> keys = new ArrayList<>();
+        for (ConfigKey<?> key : TlsKeys.ofClients()) {
+            keys.add(new ConfigKey<>(
+                    prefix + key.name(),
+                    key.type(),
+                    key.defaultValue(),
+                    key.importance(),
+                    key.doc(),
+                    key.validator(),
+                    key.dynamicMode(),
+                    key.internal(),
+                    key.required()));
+        }
+        return keys;
+    }
 }

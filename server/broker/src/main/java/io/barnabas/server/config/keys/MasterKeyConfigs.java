@@ -1,0 +1,58 @@
+package io.barnabas.server.config.keys;
+
+import static io.barnabas.common.config.ConfigKey.bool;
+import static io.barnabas.common.config.ConfigKey.string;
+import static io.barnabas.common.config.Importance.LOW;
+import static io.barnabas.common.config.Importance.MEDIUM;
+
+import io.barnabas.common.config.ConfigKey;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The settings of the master key for encryption at rest. Apache Kafka does not have them. */
+public final class MasterKeyConfigs {
+    public static final String VAULT_PREFIX = "barnabas.encryption.vault.";
+
+    public static final ConfigKey<String> KEY_FILE = string(
+            "barnabas.encryption.key.file",
+            "",
+            MEDIUM,
+            "The file with the master keys of encrypted topics. It must be outside the log directories.");
+    public static final ConfigKey<String> VAULT_URL = string(
+            VAULT_PREFIX + "url",
+            "",
+            MEDIUM,
+            "The address of the Vault or OpenBao that has the master key of encrypted topics: https://host:8200.");
+    public static final ConfigKey<String> VAULT_KEY =
+            string(VAULT_PREFIX + "key", "", MEDIUM, "The name of the master key in the transit engine.");
+    public static final ConfigKey<String> VAULT_MOUNT =
+            string(VAULT_PREFIX + "mount", "transit", LOW, "The path at which the transit engine is mounted.");
+    public static final ConfigKey<String> VAULT_TOKEN_FILE = string(
+            VAULT_PREFIX + "token.file", "", MEDIUM, "The file with the token for Vault. It is read for each request.");
+    public static final ConfigKey<String> VAULT_NAMESPACE =
+            string(VAULT_PREFIX + "namespace", "", LOW, "The namespace of the transit engine; empty for none.");
+    public static final ConfigKey<Boolean> VAULT_UNWRAP_ONLY = bool(
+            VAULT_PREFIX + "unwrap.only",
+            false,
+            LOW,
+            "Wrap keys with the key file, and use Vault only for those that it has wrapped. This is the way from Vault to a file.");
+
+    static final List<ConfigKey<?>> KEYS = Stream.<ConfigKey<?>>concat(
+                    Stream.of(
+                            KEY_FILE,
+                            VAULT_URL,
+                            VAULT_KEY,
+                            VAULT_MOUNT,
+                            VAULT_TOKEN_FILE,
+                            VAULT_NAMESPACE,
+                            VAULT_UNWRAP_ONLY),
+                    SslConfigs.ofClient(VAULT_PREFIX).stream())
+            .toList();
+
+    private MasterKeyConfigs() {}
+
+    /** Only server.properties may have these. A client that could change them would get the token, or have keys wrapped with its own. */
+    public static boolean has(String name) {
+        return name.equals(KEY_FILE.name()) || name.startsWith(VAULT_PREFIX);
+    }
+}
