@@ -10,6 +10,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.metadata.ConfigEntity;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of topics that Apache Kafka 3.9 does not have. They have znodes of their own, because Apache's broker refuses
  * every later change of a topic with a setting that it does not know.
+ *
+ * <p>The default of {@code barnabas.encryption} is stored here too, under the name {@link ConfigEntity#DEFAULT}, which no topic can
+ * have. Apache's broker would drop it from the default of all brokers when a client replaces their settings.
  */
 final class ExtraTopicConfigs {
-    private static final List<String> PREFIXES = List.of("confluent.", "errors.deadletterqueue.");
+    static final String ENCRYPTION = "barnabas.encryption";
+
+    private static final List<String> PREFIXES = List.of("confluent.", "errors.deadletterqueue.", ENCRYPTION);
 
     private final MetadataStore store;
 
@@ -43,10 +49,18 @@ final class ExtraTopicConfigs {
     }
 
     /** The settings that belong here, or the others, in their order. */
-    static Map<String, String> select(Map<String, String> configs, boolean extra) {
+    static Map<String, String> select(String topic, Map<String, String> configs, boolean extra) {
         Map<String, String> selected = new LinkedHashMap<>(configs);
-        selected.keySet().removeIf(name -> PREFIXES.stream().anyMatch(name::startsWith) != extra);
+        selected.keySet().removeIf(name -> belongsHere(topic, name) != extra);
         return selected;
+    }
+
+    private static boolean belongsHere(String topic, String name) {
+        return isDefault(topic) ? name.equals(ENCRYPTION) : PREFIXES.stream().anyMatch(name::startsWith);
+    }
+
+    private static boolean isDefault(String topic) {
+        return topic.equals(ConfigEntity.DEFAULT);
     }
 
     /** The topics that may have such settings. */
@@ -73,6 +87,9 @@ final class ExtraTopicConfigs {
     }
 
     private static Optional<Uuid> topicId(String topic, @Nullable Node node) {
+        if (isDefault(topic)) {
+            return Optional.of(Uuid.ZERO_UUID);
+        }
         return node == null
                 ? Optional.empty()
                 : TopicZNode.decode(topic, node.data()).topicId();
@@ -82,6 +99,9 @@ final class ExtraTopicConfigs {
     CompletableFuture<List<Write>> change(String topic, Stored before, Map<String, String> after) {
         if (after.equals(before.configs())) {
             return CompletableFuture.completedFuture(List.of());
+        }
+        if (isDefault(topic)) {
+            return CompletableFuture.completedFuture(List.of(write(topic, Uuid.ZERO_UUID, before.node(), after)));
         }
         return topicNode(topic).thenApply(node -> {
             Uuid id = topicId(topic, node).orElseThrow(() -> withoutTopicId(after));

@@ -54,11 +54,18 @@ public final class StoreConfigStore implements ConfigStore {
     /**
      * What is stored about an entity.
      *
-     * @param extras further settings, which only topics have
+     * @param extras further settings, which only topics and the default of all brokers have
      */
     private record Stored(ConfigEntity entity, @Nullable Node node, ExtraTopicConfigs.Stored extras) {
         Map<String, String> configs() {
             Map<String, String> configs = node == null ? Map.of() : ConfigZNode.decode(entity, node.data());
+            if (entity.equals(ConfigEntity.defaultBroker()) && configs.containsKey(ExtraTopicConfigs.ENCRYPTION)) {
+                LOG.warn(
+                        "Ignoring {} in the default of all brokers. Apache Kafka has stored it without checking that"
+                                + " all brokers can encrypt. Use kafka-encryption.sh",
+                        ExtraTopicConfigs.ENCRYPTION);
+                configs = ExtraTopicConfigs.select(entity.name(), configs, false);
+            }
             if (extras.configs().isEmpty()) {
                 return configs;
             }
@@ -70,11 +77,11 @@ public final class StoreConfigStore implements ConfigStore {
 
     @Override
     public CompletableFuture<Map<String, String>> read(ConfigEntity entity) {
-        return stored(entity, isTopic(entity)).thenApply(Stored::configs);
+        return stored(entity, hasExtras(entity)).thenApply(Stored::configs);
     }
 
-    private static boolean isTopic(ConfigEntity entity) {
-        return entity.type().equals(ConfigEntity.TOPICS);
+    private static boolean hasExtras(ConfigEntity entity) {
+        return entity.type().equals(ConfigEntity.TOPICS) || entity.equals(ConfigEntity.defaultBroker());
     }
 
     private static boolean isGroup(ConfigEntity entity) {
@@ -104,7 +111,7 @@ public final class StoreConfigStore implements ConfigStore {
                             .map(name -> new ConfigEntity(type + "/" + name))
                             .forEach(entity -> reads.put(
                                     entity,
-                                    stored(entity, withExtras.contains(entity.name()))
+                                    stored(entity, withExtras.contains(entity.name()) || entity.equals(ConfigEntity.defaultBroker()))
                                             .thenApply(StoreConfigStore::configsAmongAll)));
                     return Futures.all(reads.values()).thenApply(nothing -> {
                         Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();
@@ -152,7 +159,7 @@ public final class StoreConfigStore implements ConfigStore {
             List<Write> checks,
             @Nullable Map<String, String> unsure,
             int attempts) {
-        return stored(entity, isTopic(entity)).thenCompose(stored -> {
+        return stored(entity, hasExtras(entity)).thenCompose(stored -> {
             Map<String, String> before = stored.configs();
             if (stored.node() != null && before.equals(unsure)) {
                 return CompletableFuture.completedFuture(before);
@@ -190,13 +197,13 @@ public final class StoreConfigStore implements ConfigStore {
         if (isGroup(entity)) {
             return groups.writes(entity, stored.node(), after);
         }
-        if (!isTopic(entity)) {
+        if (!hasExtras(entity)) {
             return CompletableFuture.completedFuture(writes(entity, stored.node(), after));
         }
-        return extras.change(entity.name(), stored.extras(), ExtraTopicConfigs.select(after, true))
+        return extras.change(entity.name(), stored.extras(), ExtraTopicConfigs.select(entity.name(), after, true))
                 .thenApply(further -> {
                     List<Write> writes = new ArrayList<>(further);
-                    writes.addAll(writes(entity, stored.node(), ExtraTopicConfigs.select(after, false)));
+                    writes.addAll(writes(entity, stored.node(), ExtraTopicConfigs.select(entity.name(), after, false)));
                     return writes;
                 });
     }
@@ -223,7 +230,7 @@ public final class StoreConfigStore implements ConfigStore {
         }
         folders.add(ConfigChangeZNode.parent(entity));
         CompletableFuture<Void> created = Futures.createMissing(store, folders);
-        return isTopic(entity) ? created.thenCompose(nothing -> extras.createFolders()) : created;
+        return hasExtras(entity) ? created.thenCompose(nothing -> extras.createFolders()) : created;
     }
 
     private CompletableFuture<@Nullable Node> node(ConfigEntity entity) {

@@ -144,9 +144,9 @@ final class StoreTopicAdmin implements TopicAdmin {
     /** Topic and configuration in one transaction, so that no reader sees one without the other. */
     private CompletableFuture<Void> write(NewTopic topic, TopicAssignment assignment) {
         String configPath = ConfigZNode.path(ConfigEntity.topic(topic.name()));
-        byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.configs(), false));
+        byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.name(), topic.configs(), false));
         Write createTopic = Write.create(TopicZNode.path(topic.name()), TopicZNode.encode(assignment));
-        return extras.creation(topic.name(), assignment.topicId(), ExtraTopicConfigs.select(topic.configs(), true))
+        return extras.creation(topic.name(), assignment.topicId(), ExtraTopicConfigs.select(topic.name(), topic.configs(), true))
                 .thenCompose(further -> {
                     List<Write> creation = new ArrayList<>(further);
                     creation.add(createTopic);

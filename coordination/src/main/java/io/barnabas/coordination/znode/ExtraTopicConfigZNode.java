@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code /barnabas/topic_config/<topic>}: the settings of a topic that Apache Kafka does not have. Apache's brokers do not
  * use this folder. If one of them deletes the topic, the znode stays. The topic id tells whether it is about the present
- * topic of that name.
+ * topic of that name. {@code <default>} has the defaults of all topics, and the id 0.
  */
 public final class ExtraTopicConfigZNode {
     public static final String PARENT = "/barnabas/topic_config";

@@ -16,6 +16,7 @@ import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.TopicAssignment;
@@ -269,5 +270,42 @@ class StoreConfigStoreTest {
 
         // Then: it watches again.
         assertEquals(Map.of("producer_byte_rate", "3"), known);
+    }
+
+    /** Apache's broker accepts any setting of brokers, and drops the others when a client replaces them. */
+    @Test
+    void shouldKeepTheDefaultOfEncryptionOutOfReachOfApache() {
+        // Given
+        ConfigEntity all = ConfigEntity.defaultBroker();
+        String path = "/config/brokers/<default>";
+        Map<String, String> settings = Map.of("barnabas.encryption", "true", "confluent.other", "1");
+
+        // When
+        alter(all, settings);
+
+        // Then
+        assertEquals(Map.of(all, settings), configs.readAll("brokers").join());
+        assertEquals(
+                Map.of("confluent.other", "1"),
+                ConfigZNode.decode(all, store.get(path).join().data()));
+
+        // When
+        replaceAsApacheDoes(path, Map.of());
+
+        // Then
+        assertEquals(Map.of("barnabas.encryption", "true"), configs.read(all).join());
+
+        // When
+        alter(all, Map.of());
+        replaceAsApacheDoes(path, settings);
+
+        // Then
+        assertEquals(Map.of("confluent.other", "1"), configs.read(all).join());
+        assertFalse(exists("/barnabas/topic_config/<default>"));
+    }
+
+    private void replaceAsApacheDoes(String path, Map<String, String> settings) {
+        store.multi(List.of(Write.setData(path, ConfigZNode.encode(settings), MetadataStore.ANY_VERSION)))
+                .join();
     }
 }

@@ -80,7 +80,9 @@ final class BrokerChangeRules {
                 BrokerChangeRules::isSecurityOfAllListeners,
                 "These security configs can be dynamically updated only per-listener using the listener prefix");
         overrides.forEach((name, value) -> ConfigSynonyms.definition(name).ifPresent(key -> key.parse(value)));
-        if (!perBroker) {
+        if (perBroker) {
+            TopicConfigs.throwIfEncryptionIsSet(overrides);
+        } else {
             throwIfAny(
                     overrides.keySet(),
                     BrokerChangeRules::isPerBrokerOnly,

@@ -10,8 +10,10 @@ import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
+import io.barnabas.storage.log.LogConfigKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +65,7 @@ public final class BrokerConfigs {
      * @throws ConfigException when the broker could not run with them
      */
     public BrokerConfigs withBrokerOverrides(Map<String, String> overrides) {
+        TopicConfigs.throwIfEncryptionIsSet(overrides);
         return new BrokerConfigs(fileConfig, defaultOverrides, overrides);
     }
 
@@ -182,15 +185,15 @@ public final class BrokerConfigs {
     }
 
     /**
-     * All 36 settings of a topic in alphabetical order, and those that Apache Kafka does not have if the topic sets them.
+     * All 36 settings of a topic in alphabetical order, and those that Apache Kafka does not have if they are set.
      *
      * @param overrides what the topic itself sets
      */
     public List<DescribedConfig> describeTopic(Map<String, String> overrides) {
         Map<String, String> defaults = effective.topicConfigDefaults();
-        Stream<ConfigKey<?>> extras = Stream.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC)
+        Stream<ConfigKey<?>> extras = Stream.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)
                 .<ConfigKey<?>>flatMap(def -> def.keys().values().stream())
-                .filter(key -> overrides.containsKey(key.name()));
+                .filter(key -> overrides.containsKey(key.name()) || defaults.containsKey(key.name()));
         return Stream.concat(TopicConfigDef.DEF.keys().values().stream(), extras)
                 .map(key -> describeTopicKey(key, overrides.get(key.name()), defaults.get(key.name())))
                 .toList();
@@ -204,6 +207,9 @@ public final class BrokerConfigs {
             synonyms.add(new Synonym(key.name(), value, ConfigSource.DYNAMIC_TOPIC_CONFIG));
         }
         TopicConfigDef.serverKey(key.name()).ifPresent(serverKey -> synonyms.addAll(synonyms(serverKey)));
+        if (key.equals(EncryptedTopicConfigs.ENCRYPTION)) {
+            synonyms.addAll(synonyms(key.name()));
+        }
         return new DescribedConfig(
                 key.name(),
                 value,
@@ -276,7 +282,7 @@ public final class BrokerConfigs {
         return BrokerConfigDef.DEF
                 .key(name)
                 .map(key -> key.dynamicMode() != DynamicMode.READ_ONLY)
-                .orElse(BrokerQuotaConfigs.DEF.key(name).isPresent());
+                .orElse(BrokerQuotaConfigs.DEF.key(name).isPresent() || name.equals(LogConfigKeys.ENCRYPTION));
     }
 
     /** Every place that gives the key a value, strongest first; none when the key itself is given nowhere. */

@@ -5,6 +5,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
@@ -50,6 +51,7 @@ final class ConfigAdvice {
         boolean hasPlugins = !PluginSetting.of(config).isEmpty();
         for (String name : config.originals().keySet()) {
             if (BarnabasConfigs.DEF.key(name).isPresent()
+                    || EncryptedTopicConfigs.TOPIC.key(name).isPresent()
                     || SchemaConfigs.BROKER.key(name).isPresent()) {
                 continue;
             }

@@ -4,6 +4,7 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -61,7 +62,8 @@ final class ConfigSynonyms {
         return BrokerConfigDef.DEF
                 .key(baseName(name))
                 .or(() -> BrokerQuotaConfigs.DEF.key(name))
-                .or(() -> BarnabasConfigs.DEF.key(name));
+                .or(() -> BarnabasConfigs.DEF.key(name))
+                .or(() -> EncryptedTopicConfigs.TOPIC.key(name));
     }
 
     /** Whether values of the key are secrets; those of an unknown key may be. */

@@ -47,6 +47,7 @@ public final class KafkaConfig {
      * @throws ConfigException when a value cannot be used; its message is one line naming key and value
      */
     public static KafkaConfig of(Map<String, String> settings) {
+        TopicConfigs.throwIfEncryptionIsSet(settings);
         return ofResolved(ConfigProviders.resolve(settings));
     }
 

@@ -26,6 +26,7 @@ public final class OfflineBrokerConfig {
     public static Map<String, String> toStored(Map<String, String> settings, boolean perBroker) {
         Map<String, String> stored = new HashMap<>(settings);
         stored.keySet().removeIf(name -> name.startsWith(ENCODER));
+        TopicConfigs.throwIfEncryptionIsSet(stored);
         BrokerChangeRules.throwIfNotDynamic(stored, perBroker);
         Set<String> secrets = new LinkedHashSet<>(stored.keySet());
         secrets.removeIf(name -> !BrokerSecrets.isSecret(name));

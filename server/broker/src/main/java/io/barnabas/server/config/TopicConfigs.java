@@ -6,10 +6,13 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
+import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
+import io.barnabas.storage.log.LogConfigKeys;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +24,9 @@ public final class TopicConfigs {
 
     /** The broker keys that provide the defaults of topics. */
     public static Set<String> brokerKeys() {
-        return TopicConfigDef.serverKeys();
+        Set<String> keys = new HashSet<>(TopicConfigDef.serverKeys());
+        keys.add(LogConfigKeys.ENCRYPTION);
+        return keys;
     }
 
     /** Returns the defaults of topics: the broker's settings under their topic-level keys. */
@@ -39,6 +44,9 @@ public final class TopicConfigs {
         putTimestampLimit(defaults, "message.timestamp.before.max.ms");
         putTimestampLimit(defaults, "message.timestamp.after.max.ms");
         defaults.put("message.format.version", messageFormatVersion(config));
+        if (config.isSet(EncryptedTopicConfigs.ENCRYPTION)) {
+            defaults.put(LogConfigKeys.ENCRYPTION, config.originals().get(LogConfigKeys.ENCRYPTION));
+        }
         return defaults;
     }
 
@@ -94,11 +102,13 @@ public final class TopicConfigs {
         for (String name : new TreeSet<>(overrides.keySet())) {
             if (TopicConfigDef.DEF.key(name).isEmpty()
                     && SchemaConfigs.TOPIC.key(name).isEmpty()
-                    && DeadLetterConfigs.TOPIC.key(name).isEmpty()) {
+                    && DeadLetterConfigs.TOPIC.key(name).isEmpty()
+                    && EncryptedTopicConfigs.TOPIC.key(name).isEmpty()) {
                 throw new ApiException(Errors.INVALID_CONFIG, "Unknown topic config name: " + name);
             }
         }
         var unused = DeadLetterConfigs.TOPIC.parse(overrides);
+        unused = EncryptedTopicConfigs.TOPIC.parse(overrides);
         Map<String, String> combined = defaults(config);
         combined.putAll(overrides);
         Map<String, Object> values = TopicConfigDef.DEF.parse(combined);
@@ -120,6 +130,17 @@ public final class TopicConfigs {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Schema ids can be validated only if all brokers have the setting " + SchemaConfigs.URL);
+        }
+    }
+
+    /** Refuses the default of encryption in settings that not all brokers share. */
+    static void throwIfEncryptionIsSet(Map<String, String> settings) {
+        if (settings.containsKey(LogConfigKeys.ENCRYPTION)) {
+            throw ConfigException.invalidValue(
+                    LogConfigKeys.ENCRYPTION,
+                    settings.get(LogConfigKeys.ENCRYPTION),
+                    "all brokers must agree on it. Remove it here, and set it for the running cluster with"
+                            + " kafka-encryption.sh");
         }
     }
 

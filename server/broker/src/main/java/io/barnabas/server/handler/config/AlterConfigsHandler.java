@@ -13,6 +13,7 @@ import io.barnabas.server.config.ConfigChanges;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.config.ConfigAlteration.Wanted;
+import io.barnabas.storage.log.LogConfigKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
             resource.configs().forEach(config -> replacement.put(config.name(), config.value()));
             byte type = resource.resourceType();
             String name = resource.resourceName();
-            return new Wanted(type, name, replacement, present -> replace(type, name, replacement));
+            return new Wanted(type, name, replacement, present -> keepEncryption(present, replace(type, name, replacement)));
         });
         alteration.alter(context, wanted, request.validateOnly()).thenAccept(outcomes -> {
             AlterConfigsResponseData response = new AlterConfigsResponseData();
@@ -71,6 +72,15 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
                                 .setResourceName(resource.resourceName())
                                 .setErrorCode(error.code())
                                 .setErrorMessage(message)));
+    }
+
+    /** A tool that replaces all settings may not know this one. It must not decrypt topics by leaving it out. */
+    private static Map<String, String> keepEncryption(Map<String, String> present, Map<String, String> replacement) {
+        Map<String, String> kept = new HashMap<>(replacement);
+        if (Boolean.parseBoolean(present.getOrDefault(LogConfigKeys.ENCRYPTION, "").trim())) {
+            kept.putIfAbsent(LogConfigKeys.ENCRYPTION, "true");
+        }
+        return kept;
     }
 
     private Map<String, String> replace(byte resourceType, String name, Map<String, String> replacement) {

@@ -1,0 +1,76 @@
+package io.barnabas.server.config;
+
+import static io.barnabas.server.config.Configs.config;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.storage.log.LogConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** {@code barnabas.encryption} as a setting of topics, and as their default. */
+class EncryptionSettingTest {
+    private static final String KEY = "barnabas.encryption";
+    private static final Map<String, String> ON = Map.of(KEY, "true");
+    private static final Map<String, String> OFF = Map.of(KEY, "false");
+
+    private final BrokerConfigs plain = BrokerConfigs.of(config("broker.id=0"));
+
+    @Test
+    void shouldEncryptTopicsByDefaultUnlessTheyOverrideIt() {
+        // When
+        BrokerConfigs configs = plain.withDefaultOverrides(ConfigChanges.replaceBroker(plain, 0, "", ON));
+
+        // Then
+        LogConfig defaults = LogConfig.of(configs.effective().topicConfigDefaults());
+        assertTrue(defaults.withOverrides(Map.of()).encrypted());
+        assertFalse(defaults.withOverrides(OFF).encrypted());
+        assertTrue(TopicConfigs.brokerKeys().contains(KEY));
+        assertEquals(List.of(), configs.effective().warnings());
+        assertEquals("true", configs.describeDefaultOverrides().get(0).value());
+    }
+
+    @Test
+    void shouldDescribeTheSettingOnlyIfItIsSet() {
+        BrokerConfigs configs = plain.withDefaultOverrides(ON);
+        assertEquals(Optional.empty(), describe(plain, Map.of()));
+        assertEquals(Optional.of("true DYNAMIC_TOPIC_CONFIG"), describe(plain, ON));
+        assertEquals(Optional.of("true DYNAMIC_DEFAULT_BROKER_CONFIG"), describe(configs, Map.of()));
+        assertEquals(Optional.of("false DYNAMIC_TOPIC_CONFIG"), describe(configs, OFF));
+    }
+
+    private static Optional<String> describe(BrokerConfigs configs, Map<String, String> overrides) {
+        return configs.describeTopic(overrides).stream()
+                .filter(config -> config.name().equals(KEY))
+                .map(config -> config.value() + " " + config.source())
+                .findAny();
+    }
+
+    @Test
+    void shouldRefuseOtherValuesThanTrueAndFalse() {
+        TopicConfigs.validate(plain.effective(), ON);
+        assertThrows(ApiException.class, () -> TopicConfigs.validate(plain.effective(), Map.of(KEY, "yes")));
+        assertThrows(ApiException.class, () -> ConfigChanges.replaceBroker(plain, 0, "", Map.of(KEY, "yes")));
+    }
+
+    @Test
+    void shouldRefuseTheSettingWhereNotAllBrokersShareIt() {
+        List<String> messages = new ArrayList<>(List.of(
+                assertThrows(ConfigException.class, () -> config(KEY + "=true")).getMessage(),
+                assertThrows(ConfigException.class, () -> OfflineBrokerConfig.toStored(ON, false)).getMessage(),
+                assertThrows(ApiException.class, () -> ConfigChanges.replaceBroker(plain, 0, "0", ON)).getMessage()));
+
+        BrokerConfigs stored = plain.withStoredOverrides(ON, OFF, messages::add);
+
+        assertEquals("true", stored.effective().topicConfigDefaults().get(KEY));
+        assertEquals(4, messages.size());
+        messages.forEach(message -> assertTrue(message.contains("kafka-encryption.sh"), message));
+    }
+}
