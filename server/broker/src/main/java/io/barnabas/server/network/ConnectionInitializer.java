@@ -52,7 +52,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
         } else {
             if (PlatformDependent.isWindows()) {
                 // On Windows the JDK maps the part of the file that it sends. A mapped file cannot be truncated.
-                channel.pipeline().addLast("files", new FileChunker());
+                channel.pipeline().addLast("files", new FileChunker(true));
             }
             // The socket's bytes are the frames' bytes.
             channel.config().setRecvByteBufAllocator(connection.receiveAllocator());

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.storage.encryption.EncryptedChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,7 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Reads parts of files piece by piece as the client takes them, because encrypted connections cannot use sendfile. The
+ * Reads parts of files piece by piece as the client takes them, because encrypted connections and files cannot use sendfile. The
  * channel is not writable until the last piece is on its way. So a client gets no further responses before that, and at most
  * {@link #MAX_PIECES} are in memory.
  */
@@ -27,15 +28,25 @@ final class FileChunker extends ChannelDuplexHandler {
     /** The part of a file that is being sent, and everything behind it. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
+    private final boolean allFiles;
     private long sentBytes;
     private int pieces;
     private boolean scheduled;
 
     private record Waiting(Object message, ChannelPromise promise) {}
 
+    /** @param allFiles false to leave the files that are not encrypted to sendfile */
+    FileChunker(boolean allFiles) {
+        this.allFiles = allFiles;
+    }
+
+    private boolean isRead(Object message) {
+        return message instanceof SharedFileRegion region && (allFiles || region.file() instanceof EncryptedChannel);
+    }
+
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        if (waiting.isEmpty() && !(message instanceof SharedFileRegion)) {
+        if (waiting.isEmpty() && !isRead(message)) {
             context.write(message, promise);
             return;
         }
@@ -63,10 +74,10 @@ final class FileChunker extends ChannelDuplexHandler {
     private void sendPieces(ChannelHandlerContext context) {
         while (pieces < MAX_PIECES && !waiting.isEmpty()) {
             Waiting next = waiting.peek();
-            if (!(next.message() instanceof SharedFileRegion region)) {
+            if (!isRead(next.message())) {
                 waiting.remove();
                 context.write(next.message(), next.promise());
-            } else if (!sendPiece(context, region, next.promise())) {
+            } else if (!sendPiece(context, (SharedFileRegion) next.message(), next.promise())) {
                 return;
             }
         }

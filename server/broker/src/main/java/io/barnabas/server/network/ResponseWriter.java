@@ -4,6 +4,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.Records;
+import io.barnabas.storage.encryption.EncryptedChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -43,6 +44,10 @@ final class ResponseWriter extends MessageWriter {
                 channel.write(buffer.readRetainedSlice(bytes), channel.voidPromise());
             }
             FileRecords records = part.records;
+            if (records.channel() instanceof EncryptedChannel
+                    && channel.pipeline().get(FileChunker.class) == null) {
+                channel.pipeline().addBefore("kafka", "files", new FileChunker(false));
+            }
             channel.write(
                     new SharedFileRegion(records.channel(), records.position(), records.sizeInBytes()),
                     channel.voidPromise());

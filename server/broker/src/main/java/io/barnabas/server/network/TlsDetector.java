@@ -42,7 +42,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             SslHandler tls = new ClientSslHandler(security.newEngine(), handshakeTasks, connection);
             tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
             ChannelPipeline pipeline = context.pipeline();
-            pipeline.addAfter(context.name(), "files", new FileChunker());
+            pipeline.addAfter(context.name(), "files", new FileChunker(true));
             pipeline.addAfter(context.name(), "tls", tls);
             context.fireChannelRead(bytes);
             pipeline.remove(this);

@@ -1,19 +1,14 @@
 package io.barnabas.storage.compaction;
 
-import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.EmptiedBatch;
-import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.common.record.RecordLimits;
-import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,52 +150,11 @@ public final class BatchCleaner {
         if (decision.keptRecords == decision.records && !setHorizon) {
             return batch;
         }
-        return current ? rewrite(batch, decision, setHorizon) : rewriteLegacy(batch, decision);
+        OptionalLong horizon = setHorizon ? OptionalLong.of(run.deleteHorizonMs()) : OptionalLong.empty();
+        return FilteredBatch.of(batch, kept, horizon, buffers);
     }
 
     private static RecordBatch emptied(RecordBatch batch) {
         return batch.count() == 0 ? batch : EmptiedBatch.of(batch);
-    }
-
-    private RecordBatch rewrite(RecordBatch batch, Decision decision, boolean setHorizon) {
-        RecordBatchBuilder builder = new RecordBatchBuilder(
-                        Compression.of(batch.compressionType()), batch.isCompressed() ? 512 : batch.sizeInBytes() + 64)
-                .baseOffset(batch.baseOffset())
-                .producerState(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
-                .transactional(batch.isTransactional())
-                .control(batch.isControlBatch())
-                .partitionLeaderEpoch(batch.partitionLeaderEpoch());
-        if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
-            builder.logAppendTime(batch.maxTimestamp());
-        }
-        if (setHorizon) {
-            builder.deleteHorizonMs(run.deleteHorizonMs());
-        } else if (batch.hasDeleteHorizonMs()) {
-            builder.deleteHorizonMs(batch.baseTimestamp());
-        }
-        forEachKept(batch, decision, record -> {
-            builder.append(record);
-            // The producer may have compressed far better than we do. Keeping its batch could bring a deleted key back.
-            RecordLimits.throwIfTooLarge((long) builder.writtenSizeInBytes() - batch.sizeInBytes());
-        });
-        return builder.lastOffset(batch.lastOffset()).build().firstBatch();
-    }
-
-    /** A compressed message of the old formats, in its format. */
-    private RecordBatch rewriteLegacy(RecordBatch batch, Decision decision) {
-        LegacyBatchBuilder builder =
-                new LegacyBatchBuilder(batch.magic(), Compression.of(batch.compressionType()), batch.timestampType());
-        forEachKept(batch, decision, builder::append);
-        return builder.build().firstBatch();
-    }
-
-    private void forEachKept(RecordBatch batch, Decision decision, Consumer<Record> action) {
-        Iterator<Record> records = batch.iterator(buffers);
-        for (int index = 0; index < decision.records; index++) {
-            Record record = records.next();
-            if (kept.get(index)) {
-                action.accept(record);
-            }
-        }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -94,6 +95,13 @@ public final class SegmentKey {
                 .orElseThrow(() -> new KeyUnavailableException(
                         name + " is encrypted with another key than that in " + keyFile + "."));
         return new SegmentKey(key, Long.MAX_VALUE);
+    }
+
+    /** The same for a file that is not open. */
+    public static @Nullable SegmentKey read(Path name, @Nullable TopicKey topicKey) throws IOException {
+        try (FileChannel file = FileChannel.open(name, StandardOpenOption.READ)) {
+            return read(file, name, topicKey);
+        }
     }
 
     private static int checksum(byte[] header) {

@@ -3,6 +3,8 @@ package io.barnabas.storage.encryption;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ public final class TopicKey {
      */
     public static @Nullable TopicKey read(Path partitionDirectory, MasterKey master) throws IOException {
         return TopicKeyFile.read(partitionDirectory)
-                .map(wrapped -> new TopicKey(master.unwrap(wrapped), wrapped, new java.security.SecureRandom()))
+                .map(wrapped -> new TopicKey(master.unwrap(wrapped), wrapped, new SecureRandom()))
                 .orElse(null);
     }
 
@@ -37,6 +39,10 @@ public final class TopicKey {
 
     TopicKey wrappedBy(MasterKey master) {
         return new TopicKey(key, master.wrap(key), random);
+    }
+
+    boolean isSameKey(TopicKey other) {
+        return Arrays.equals(key, other.key);
     }
 
     byte[] newSegmentKey() {

@@ -28,7 +28,7 @@ final class FutureLogs {
     /** Opens a log in a directory that is there. */
     @FunctionalInterface
     interface Opener {
-        UnifiedLog open(LogDir dir, TopicPartition tp, Path directory) throws IOException;
+        UnifiedLog open(LogDir dir, TopicPartition tp, Path directory, LogConfig config) throws IOException;
     }
 
     private final Collection<LogDir> dirs;
@@ -45,6 +45,10 @@ final class FutureLogs {
         return logs.values();
     }
 
+    boolean has(TopicPartition tp) {
+        return logs.containsKey(tp);
+    }
+
     /** Sets the directory for a log that does not exist yet. */
     void prefer(TopicPartition tp, LogDir dir) {
         preferred.put(tp, dir);
@@ -59,10 +63,12 @@ final class FutureLogs {
     UnifiedLog create(UnifiedLog present, LogDir dir) {
         TopicPartition tp = present.topicPartition();
         Path directory = dir.path().resolve(LogFileNames.futureDirectoryName(tp, unique()));
+        LogConfig config = present.config();
+        dir.keys().prepare(tp, config);
         try {
             deleteLeftOvers(tp);
             Files.createDirectories(directory);
-            UnifiedLog log = opener.open(dir, tp, directory);
+            UnifiedLog log = opener.open(dir, tp, directory, config);
             log.truncateFullyAndStartAt(present.logStartOffset());
             present.topicId().ifPresent(log::assignTopicId);
             logs.put(tp, log);

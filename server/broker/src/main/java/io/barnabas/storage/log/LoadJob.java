@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.encryption.KeyUnavailableException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ final class LoadJob {
     private final TopicPartition topicPartition;
     private final LogDirLoader directory;
     private final LoaderFactory loaders;
+    private final LoadHook hook;
 
     /** Change only while the job is in no queue. */
     private boolean wanted;
@@ -43,7 +45,8 @@ final class LoadJob {
     private boolean loaded;
     private volatile boolean cancelled;
 
-    LoadJob(TopicPartition topicPartition, LogDirLoader directory, LoaderFactory loaders) {
+    LoadJob(TopicPartition topicPartition, LogDirLoader directory, LoaderFactory loaders, LoadHook hook) {
+        this.hook = hook;
         this.topicPartition = topicPartition;
         this.directory = directory;
         this.loaders = loaders;
@@ -84,19 +87,38 @@ final class LoadJob {
             if (loader == null) {
                 loader = loaders.loader(this);
                 loader.begin();
-                unflushedBytes = loader.unflushedBytes();
+                unflushedBytes = hook.hasWork(topicPartition) ? Long.MAX_VALUE : loader.unflushedBytes();
                 if (unflushedBytes > longBytes) {
                     return null;
                 }
             }
             UnifiedLog log = loader.finish();
+            prepare(log);
             throwIfCancelled();
             loaded = true;
             onLoaded.accept(log);
             return log;
+        } catch (KeyUnavailableException e) {
+            abandon();
+            throw new LoadPostponedException(e);
         } catch (IOException | RuntimeException | Error e) {
             abandon();
             throw e;
+        }
+    }
+
+    private void prepare(UnifiedLog log) throws IOException {
+        if (!hook.hasWork(topicPartition)) {
+            return;
+        }
+        try {
+            hook.prepare(log, this::isCancelled);
+            throwIfCancelled();
+        } catch (IOException | RuntimeException e) {
+            // It may have changed the files of a directory that still counts as closed cleanly.
+            log.close();
+            throwIfCancelled();
+            throw new LoadPostponedException(e);
         }
     }
 
@@ -128,6 +150,7 @@ final class LoadJob {
             } catch (IOException e) {
                 LOG.warn("Error while closing files of {}", topicPartition, e);
             }
+            loader = null;
         }
     }
 }

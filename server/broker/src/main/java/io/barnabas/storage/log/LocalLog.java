@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
@@ -27,8 +28,12 @@ final class LocalLog {
     private final LogContext context;
     private final LogSegments segments;
     private final RollMarks marks;
+    private final Object directoryLock = new Object();
     private volatile Path directory;
     private volatile LogConfig config;
+    /** Null if the directory has no key file. */
+    private volatile TopicKey key;
+
     private volatile LogOffsetMetadata logEndOffset;
     private volatile long recoveryPoint;
     private volatile long lastFlushedTime;
@@ -65,6 +70,24 @@ final class LocalLog {
 
     void updateConfig(LogConfig newConfig) {
         config = newConfig;
+    }
+
+    /** The directory keeps its name while this monitor is held. It is taken after the log's lock. */
+    Object directoryLock() {
+        return directoryLock;
+    }
+
+    TopicKey key() {
+        return key;
+    }
+
+    void useKey(TopicKey newKey) {
+        key = newKey;
+    }
+
+    /** Null if they are not encrypted. */
+    TopicKey keyForNewSegments() {
+        return config.encrypted() ? key : null;
     }
 
     LogOffsetMetadata logEndOffset() {
@@ -109,14 +132,19 @@ final class LocalLog {
 
     /** Appends with one write. */
     void append(List<MemoryRecords> records, long lastOffset) throws IOException {
-        noteUnflushed(segments.last().append(records));
+        LogSegment active = segments.last();
+        if (active.size() == 0) {
+            active.begin(keyForNewSegments());
+        }
+        noteUnflushed(active.append(records));
         updateLogEndOffset(lastOffset + 1);
     }
 
     boolean shouldRoll(int size, long maxTimestamp, long lastOffset) throws IOException {
         LogConfig now = config;
-        return segments.last()
-                .shouldRoll(new RollParams(
+        LogSegment active = segments.last();
+        return !active.takesAppends(keyForNewSegments() != null)
+                || active.shouldRoll(new RollParams(
                         now.maxSegmentMs(),
                         now.segmentBytes(),
                         maxTimestamp,
@@ -182,6 +210,12 @@ final class LocalLog {
                                 : 0));
     }
 
+    /** The first offset above the segment. */
+    long endOf(LogSegment segment) {
+        LogSegment next = segments.higher(segment.baseOffset());
+        return next == null ? logEndOffset.messageOffset() : next.baseOffset();
+    }
+
     /** Removes segments from the log. The caller deletes their files. */
     void removeSegments(List<LogSegment> gone) {
         segments.removeAll(gone);
@@ -238,8 +272,10 @@ final class LocalLog {
     /** Renames the partition's directory. See {@link PlatformFiles#renameInUse} for {@code closeFiles}. */
     void renameDir(String newName, PlatformFiles.Change closeFiles) throws IOException {
         Path target = directory.resolveSibling(newName);
-        PlatformFiles.renameInUse(directory, target, closeFiles);
-        directory = target;
+        synchronized (directoryLock) {
+            PlatformFiles.renameInUse(directory, target, closeFiles);
+            directory = target;
+        }
         for (LogSegment segment : segments.all()) {
             segment.updateParentDir(target);
         }

@@ -23,6 +23,10 @@ final class LogConfigs {
         overrides = source;
     }
 
+    LogConfig defaults() {
+        return defaults;
+    }
+
     LogConfig of(String topic) {
         return defaults.withOverrides(overrides.apply(topic));
     }

@@ -16,6 +16,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class LogDir implements AutoCloseable {
 
     private final AtomicBoolean offline = new AtomicBoolean();
     private volatile Consumer<LogDir> onFailure = dir -> {};
+    private volatile LogKeys keys;
     private FileChannel lockChannel;
 
     /** A directory without reserved space. */
@@ -58,6 +60,16 @@ public final class LogDir implements AutoCloseable {
         this.path = path;
         this.space = space;
         this.threads = new DiskThreads(path);
+        this.keys = new LogKeys(List.of(this));
+    }
+
+    /** All directories of a broker share one. */
+    LogKeys keys() {
+        return keys;
+    }
+
+    void share(LogKeys ofBroker) {
+        keys = ofBroker;
     }
 
     DiskThreads threads() {

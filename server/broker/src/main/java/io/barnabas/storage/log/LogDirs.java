@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,7 @@ final class LogDirs {
 
     private final Map<LogDir, LogCheckpoints> dirs = new LinkedHashMap<>();
     private final Map<LogDir, Integer> logCounts = new ConcurrentHashMap<>();
+    private final LogKeys keys = new LogKeys(dirs.keySet());
     private boolean locked;
 
     /** @param onFailure receives each directory that fails */
@@ -32,6 +35,7 @@ final class LogDirs {
             Path absolute = path.toAbsolutePath();
             LogDir dir = new LogDir(absolute, new DiskSpace(absolute.toString(), Volume.of(absolute), reserve, time));
             dir.setFailureListener(onFailure);
+            dir.share(keys);
             dirs.put(dir, new LogCheckpoints(dir));
         }
     }
@@ -42,6 +46,27 @@ final class LogDirs {
 
     List<LogDir> online() {
         return dirs.keySet().stream().filter(dir -> !dir.isOffline()).toList();
+    }
+
+    LogKeys keys() {
+        return keys;
+    }
+
+    /** A checkpoint of one directory. */
+    @FunctionalInterface
+    interface CheckpointWriter {
+        void write(LogCheckpoints checkpoints, Supplier<Collection<UnifiedLog>> logs) throws IOException;
+    }
+
+    /** Writes one checkpoint file in each directory that is online. */
+    void checkpoint(String what, CheckpointWriter writer, Function<LogDir, Collection<UnifiedLog>> logsIn) {
+        for (LogDir dir : online()) {
+            try {
+                writer.write(checkpoints(dir), () -> logsIn.apply(dir));
+            } catch (IOException e) {
+                dir.failed("Disk error while writing " + what, e);
+            }
+        }
     }
 
     LogCheckpoints checkpoints(LogDir dir) {
@@ -104,6 +129,7 @@ final class LogDirs {
         for (LogDir dir : online()) {
             LogDirLoader loader = new LogDirLoader(dir, checkpoints(dir));
             try {
+                keys.readMark(dir);
                 loader.find();
                 found.add(loader);
             } catch (IOException e) {

@@ -1,6 +1,10 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -46,6 +50,7 @@ final class LogLoader {
     private Set<Long> unindexed;
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
+    private TopicKey key;
     private RollMarks marks;
     private LogRecovery recovery;
 
@@ -82,11 +87,19 @@ final class LogLoader {
         return finish();
     }
 
-    /** Cleans the directory up and finds the segments. It reads almost no data. */
+    /**
+     * Cleans the directory up and finds the segments. It reads almost no data.
+     *
+     * @throws KeyUnavailableException if the log's key is missing or wrong; nothing has changed
+     */
     void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
-        List<String> names = new RecoveryFiles(directory, ident).settle();
+        List<String> names = list(directory);
+        LogKeys keys = context.logDir().keys();
+        // Nothing is changed before all keys are known to fit.
+        key = names.contains(TopicKeyFile.NAME) ? keys.open(context, directory) : null;
+        names = new RecoveryFiles(directory, ident, this::keyOf).settle(names);
         unindexed = loadSegments(names);
         producers = new ProducerState(context, directory, snapshots(names));
         marks = new RollMarks(names);
@@ -141,6 +154,7 @@ final class LogLoader {
 
     private UnifiedLog assemble(long logStartOffset, long logEndOffset) throws IOException {
         LocalLog local = new LocalLog(context, directory, config, segments, marks);
+        local.useKey(key);
         marks.removeAbove(directory, logEndOffset);
         local.updateLogEndOffset(logEndOffset);
         local.noteUnflushed(recovery.unflushedBytes());
@@ -165,11 +179,17 @@ final class LogLoader {
                 indexed.add(offset);
             }
         }
-        deleteOrphans(names, baseOffsets);
         List<LogSegment> found = new ArrayList<>(baseOffsets.size());
         for (long baseOffset : baseOffsets) {
-            found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context)));
+            SegmentKey ofSegment = keyOf(LogFileNames.file(directory, baseOffset, LogFileNames.LOG));
+            found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context), ofSegment));
         }
+        if (key == null && config.encrypted()) {
+            LogKeys keys = context.logDir().keys();
+            key = keys.ring().forNewLog(context.topicPartition().topic());
+            keys.store(context.logDir(), directory, key);
+        }
+        deleteOrphans(names, baseOffsets);
         if (found.isEmpty()) {
             found.add(
                     LogSegment.create(directory, checkpoint.logStartOffset(), LocalLog.segmentConfig(config, context)));
@@ -178,6 +198,11 @@ final class LogLoader {
         Set<Long> unindexed = new HashSet<>(baseOffsets);
         unindexed.removeAll(indexed);
         return unindexed;
+    }
+
+    /** Null if the file is not encrypted. */
+    private SegmentKey keyOf(Path file) throws IOException {
+        return context.logDir().keys().isMarked(context.logDir()) ? SegmentKey.read(file, key) : null;
     }
 
     private static List<Long> snapshots(List<String> names) {

@@ -3,6 +3,9 @@ package io.barnabas.storage.log;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.encryption.MasterKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.NoSpace;
@@ -16,6 +19,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -52,6 +57,8 @@ final class LogLoading {
         void onFailed(LogDir dir, List<TopicPartition> unloaded, IOException failure);
     }
 
+    private record Postponed(LoadJob job, String reason, String masterKey) {}
+
     /** The jobs that wait in one directory. */
     private static final class Waiting {
         private final Queue<LoadJob> unseen = new ArrayDeque<>();
@@ -86,12 +93,16 @@ final class LogLoading {
     private final Time time;
     private final Map<LogDirLoader, Waiting> waiting = new HashMap<>();
     private final Map<TopicPartition, LoadJob> jobs = new ConcurrentHashMap<>();
+    /** Logs that are offline until a later attempt succeeds. */
+    private final Map<TopicPartition, Postponed> postponed = new ConcurrentHashMap<>();
+
     private final Set<LogDir> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger loaded = new AtomicInteger();
     private final List<ExecutorService> threads = new ArrayList<>();
     private final CountDownLatch done;
     private final AtomicInteger running;
     private volatile boolean stopped;
+    private volatile boolean hasDamagedLogs;
     private long startMs;
 
     /** @param directories with what was found in them */
@@ -99,6 +110,7 @@ final class LogLoading {
             List<LogDirLoader> directories,
             int threadsPerDirectory,
             LoadJob.LoaderFactory loaders,
+            LoadHook hook,
             Listener listener,
             Time time) {
         this.directories = directories;
@@ -110,7 +122,7 @@ final class LogLoading {
             waiting.put(directory, here);
             List<LoadJob> others = new ArrayList<>();
             for (TopicPartition tp : directory.partitions()) {
-                LoadJob job = new LoadJob(tp, directory, loaders);
+                LoadJob job = new LoadJob(tp, directory, loaders, hook);
                 throwIfTwice(jobs.putIfAbsent(tp, job), job);
                 (job.isInternal() ? here.unseen : others).add(job);
             }
@@ -164,6 +176,8 @@ final class LogLoading {
     /** Cancels the loading of a log. Returns its directory when no thread uses it; null if the log is loaded. */
     LogDir cancel(TopicPartition tp) {
         LoadJob job = jobs.get(tp);
+        Postponed later = postponed.get(tp);
+        job = later == null ? job : later.job();
         if (job == null || !job.cancel()) {
             return null;
         }
@@ -182,7 +196,8 @@ final class LogLoading {
     /** Whether the directory needs no recovery any more, so that a flush is enough for a clean shutdown. */
     boolean isSettled(LogDirLoader directory) {
         boolean complete = !incomplete.contains(directory.dir())
-                && unloaded(directory.dir()).isEmpty();
+                && unloaded(directory.dir()).isEmpty()
+                && postponed.values().stream().noneMatch(later -> later.job().directory() == directory);
         // The check of a log that was closed cleanly does not change it.
         return complete || directory.hadCleanShutdown() && !incomplete.contains(directory.dir());
     }
@@ -216,6 +231,7 @@ final class LogLoading {
         waiting.values().forEach(Waiting::clear);
         jobs.values().forEach(LoadJob::cancel);
         threads.forEach(LogEnvironment::finish);
+        postponed.values().forEach(later -> later.job().cancel());
     }
 
     private void work(LogDirLoader directory) {
@@ -253,6 +269,10 @@ final class LogLoading {
             report(job, log, time.milliseconds() - start, here.settled.incrementAndGet());
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
+        } catch (LoadPostponedException e) {
+            postpone(job, e.getMessage());
+            jobs.remove(tp);
+            listener.onFailed(tp);
         } catch (IOException e) {
             // A log whose creation was interrupted has no segment. If there is no room for one, it is created later.
             Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(tp));
@@ -270,12 +290,84 @@ final class LogLoading {
                     Failures.triage(e));
             // Its checkpointed values stay, and the directory is never marked as cleanly closed.
             incomplete.add(job.directory().dir());
+            hasDamagedLogs = true;
             jobs.remove(tp);
             listener.onFailed(tp);
         }
     }
 
+    private void postpone(LoadJob job, String reason) {
+        Postponed before = postponed.put(job.topicPartition(), new Postponed(job, reason, masterKeyOf(job)));
+        if (job.isCancelled() && !stopped) {
+            // The log was deleted meanwhile.
+            postponed.remove(job.topicPartition());
+        } else if (before == null || !before.reason().equals(reason)) {
+            LOG.error(
+                    "The log of {} in {} stays offline, and is tried again. {}",
+                    job.topicPartition(),
+                    job.directory().dir(),
+                    reason);
+        }
+    }
+
+    private static String masterKeyOf(LoadJob job) {
+        try {
+            return TopicKeyFile.read(
+                            job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition())))
+                    .map(MasterKey.Wrapped::masterKey)
+                    .orElse("");
+        } catch (IOException | KeyUnavailableException e) {
+            return "";
+        }
+    }
+
+    String masterKeyOfPostponed(TopicPartition tp) {
+        Postponed later = postponed.get(tp);
+        return later == null ? "" : later.masterKey();
+    }
+
+    boolean isPostponed(TopicPartition tp) {
+        return postponed.containsKey(tp);
+    }
+
+    /** Why logs are offline that may yet be loaded. */
+    SortedMap<TopicPartition, String> postponed() {
+        SortedMap<TopicPartition, String> reasons = new TreeMap<>();
+        postponed.forEach((tp, later) -> reasons.put(tp, later.reason()));
+        return reasons;
+    }
+
+    /** Tries to load these logs on the caller's thread. Returns whether one is available now. */
+    boolean retryPostponed() {
+        boolean any = false;
+        for (TopicPartition tp : postponed().keySet()) {
+            Postponed later = postponed.get(tp);
+            if (later == null || later.job().directory().dir().isOffline()) {
+                continue;
+            }
+            try {
+                later.job().step(Long.MAX_VALUE, log -> {
+                    listener.onLoaded(log);
+                    settle(later.job());
+                });
+                LOG.info("The log of {} is loaded now", tp);
+                any = true;
+            } catch (LoadCancelledException e) {
+                LOG.debug("{}", e.getMessage());
+            } catch (IOException | RuntimeException e) {
+                postpone(later.job(), e instanceof LoadPostponedException ? e.getMessage() : e.toString());
+            }
+        }
+        return any;
+    }
+
+    /** Whether every log that was found is open or deleted. */
+    boolean isComplete() {
+        return jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;
+    }
+
     private void settle(LoadJob job) {
+        postponed.remove(job.topicPartition());
         job.directory().onSettled(job.topicPartition());
         jobs.remove(job.topicPartition());
     }

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +55,7 @@ public final class LogManager implements AutoCloseable {
     private final LogTasks tasks;
     private final LogFlusher flusher;
     private final LogConfigs configs;
+    private final LogUpkeep upkeep;
     private final Timer flushes = new Timer();
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
@@ -96,6 +96,7 @@ public final class LogManager implements AutoCloseable {
         this.deleter = new LogDeleter(scheduler, environment.ids());
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
         this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
+        this.upkeep = new LogUpkeep(dirs, futureLogs, this, this::context, configs, () -> roomListener.run());
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         dirs.all().forEach(dir -> dir.space().setListeners(() -> onFull(dir), this::onRoom));
         this.flusher = new LogFlusher(settings.limits().unflushedBytes(), environment.pools());
@@ -122,6 +123,11 @@ public final class LogManager implements AutoCloseable {
     /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */
     public void useCleaning(LogCleaning cleaner) {
         cleaning = cleaner;
+    }
+
+    /** What encryption and erasure need besides the open logs. */
+    public LogUpkeep upkeep() {
+        return upkeep;
     }
 
     // ---------------------------------------------------------------- start
@@ -170,11 +176,12 @@ public final class LogManager implements AutoCloseable {
                 "Loading logs from log dirs ArraySeq({})",
                 dirs.all().stream().map(LogDir::toString).collect(Collectors.joining(", ")));
         List<LogDirLoader> found = dirs.findLogs();
-        loading =
-                new LogLoading(found, settings.recoveryThreadsPerDataDir(), this::loader, new LoadingListener(), time);
+        loading = new LogLoading(
+                found, settings.recoveryThreadsPerDataDir(), this::loader, upkeep.hook(), new LoadingListener(), time);
         for (LogDirLoader each : found) {
             each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(path, configs.of(path)));
         }
+        upkeep.follow(loading);
         loading.start(environment.pools());
         tasks.start(this);
     }
@@ -203,6 +210,7 @@ public final class LogManager implements AutoCloseable {
             }
             followTruncations(log);
             dirs.count(log, logs.put(tp, log));
+            offline.remove(tp);
             // The log has missed configuration changes made while it was loading.
             log.updateConfig(configs.of(tp.topic()));
         }
@@ -260,9 +268,8 @@ public final class LogManager implements AutoCloseable {
         return new LogContext(tp, dir, scheduler, time, () -> producerIdExpirationMs, flushes);
     }
 
-    private UnifiedLog openNew(LogDir dir, TopicPartition tp, Path directory) throws IOException {
-        UnifiedLog log =
-                new LogLoader(context(dir, tp), directory, configs.of(tp.topic()), LogLoader.Checkpoint.NEW).load();
+    private UnifiedLog openNew(LogDir dir, TopicPartition tp, Path directory, LogConfig config) throws IOException {
+        UnifiedLog log = new LogLoader(context(dir, tp), directory, config, LogLoader.Checkpoint.NEW).load();
         followTruncations(log);
         return log;
     }
@@ -277,6 +284,11 @@ public final class LogManager implements AutoCloseable {
     /** The log of a partition, if this broker has it. */
     public Optional<UnifiedLog> getLog(TopicPartition tp) {
         return Optional.ofNullable(logs.get(tp));
+    }
+
+    /** Whether the partition's log has failed, or its directory. */
+    public boolean isOffline(TopicPartition tp) {
+        return offline.contains(tp);
     }
 
     /** All logs. */
@@ -319,6 +331,8 @@ public final class LogManager implements AutoCloseable {
             }
             log = create(tp);
             dirs.count(log, logs.put(tp, log));
+            // The settings may have changed while the log waited for its key.
+            log.updateConfig(configs.of(tp.topic()));
         }
         try {
             topicId.ifPresent(log::assignTopicId);
@@ -363,6 +377,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     private UnifiedLog create(TopicPartition tp) {
+        LogConfig config = configs.of(tp.topic());
+        dirs.keys().prepare(tp, config);
         if (!environment.descriptors().tryTake(FileDescriptors.Use.LOG)) {
             logsWaitForDescriptors = true;
             throw LogDir.withoutDescriptors("A log for " + tp + " cannot be created", null);
@@ -378,7 +394,7 @@ public final class LogManager implements AutoCloseable {
             dirs.checkpoints(dir).forget(tp);
             cleaning.forget(tp, dir);
             Files.createDirectories(directory);
-            UnifiedLog log = openNew(dir, tp, directory);
+            UnifiedLog log = openNew(dir, tp, directory, config);
             LOG.info(
                     "Created log for partition {} in {} with properties {}",
                     tp,
@@ -410,6 +426,7 @@ public final class LogManager implements AutoCloseable {
         futureLogs.abandon(tp);
         LogDir unloaded = loading == null ? null : loading.cancel(tp);
         if (unloaded != null) {
+            offline.remove(tp);
             deleter.scheduleUnloaded(tp, unloaded, configs.of(tp.topic()));
         }
         UnifiedLog log = logs.remove(tp);
@@ -518,12 +535,12 @@ public final class LogManager implements AutoCloseable {
 
     /** Writes {@code recovery-point-offset-checkpoint}. */
     public void checkpointLogRecoveryOffsets() {
-        checkpoint("recovery points", LogCheckpoints::writeRecoveryPoints);
+        dirs.checkpoint("recovery points", LogCheckpoints::writeRecoveryPoints, this::logsIn);
     }
 
     /** Writes {@code log-start-offset-checkpoint}. */
     public void checkpointLogStartOffsets() {
-        checkpoint("log start offsets", LogCheckpoints::writeLogStartOffsets);
+        dirs.checkpoint("log start offsets", LogCheckpoints::writeLogStartOffsets, this::logsIn);
     }
 
     /**
@@ -531,23 +548,7 @@ public final class LogManager implements AutoCloseable {
      * replica.high.watermark.checkpoint.interval.ms}.
      */
     public void checkpointHighWatermarks() {
-        checkpoint("high watermarks", LogCheckpoints::writeHighWatermarks);
-    }
-
-    /** A checkpoint of one directory. */
-    @FunctionalInterface
-    private interface CheckpointWriter {
-        void write(LogCheckpoints checkpoints, Supplier<Collection<UnifiedLog>> logs) throws IOException;
-    }
-
-    private void checkpoint(String what, CheckpointWriter writer) {
-        for (LogDir dir : dirs.online()) {
-            try {
-                writer.write(dirs.checkpoints(dir), () -> logsIn(dir));
-            } catch (IOException e) {
-                dir.failed("Disk error while writing " + what, e);
-            }
-        }
+        dirs.checkpoint("high watermarks", LogCheckpoints::writeHighWatermarks, this::logsIn);
     }
 
     private Collection<UnifiedLog> logsIn(LogDir dir) {

@@ -86,6 +86,15 @@ final class LogOffsets {
         }
     }
 
+    /** The next read looks up again where the limits are on disk. */
+    void forgetPositions() {
+        highWatermark.set(new LogOffsetMetadata(highWatermark.get().messageOffset()));
+        LogOffsetMetadata unstable = firstUnstableOffset.get();
+        if (unstable != null) {
+            firstUnstableOffset.set(new LogOffsetMetadata(unstable.messageOffset()));
+        }
+    }
+
     /** Whether the same transaction has held back {@code read_committed} for longer than this time. */
     boolean isUnstableFor(long ms) {
         return firstUnstableOffset.get() != null && local.context().time().milliseconds() - unstableSinceMs > ms;

@@ -61,7 +61,7 @@ final class LogRetention {
             deleted += deleteBySize(config.retentionBytes());
         }
         long start = log.logStartOffset();
-        deleted += delete(segment -> endOf(segment) <= start, "log start offset " + start + " breach");
+        deleted += delete(segment -> local.endOf(segment) <= start, "log start offset " + start + " breach");
         return deleted;
     }
 
@@ -124,18 +124,12 @@ final class LogRetention {
         for (LogSegment segment : local.segments().all()) {
             boolean lastAndEmpty = segment == local.segments().last() && segment.size() == 0;
             // Records above the high watermark must not be deleted.
-            if (lastAndEmpty || endOf(segment) > log.highWatermark() || !goes.test(segment)) {
+            if (lastAndEmpty || local.endOf(segment) > log.highWatermark() || !goes.test(segment)) {
                 break;
             }
             deletable.add(segment);
         }
         return deletable;
-    }
-
-    /** The first offset above the segment. */
-    private long endOf(LogSegment segment) {
-        LogSegment next = local.segments().higher(segment.baseOffset());
-        return next == null ? log.logEndOffset() : next.baseOffset();
     }
 
     /** A predicate on a segment that may read its files. */

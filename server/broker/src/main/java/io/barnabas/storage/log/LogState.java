@@ -5,7 +5,9 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -20,6 +22,8 @@ final class LogState {
     final LogReader reader;
     final LogOffsets offsets;
     private volatile boolean closed;
+    /** Odd while a segment is replaced. */
+    private volatile int layout;
 
     LogState(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset) {
         this.local = local;
@@ -59,6 +63,20 @@ final class LogState {
         epochs.truncateFromStart(offset);
         producers.manager().onLogStartOffsetIncremented(offset);
         offsets.moveLogStartOffset(offset);
+    }
+
+    /** Replaces segments. The high watermark or the start of an open transaction may lie in them, and have another position now. */
+    void replace(List<LogSegment> replaced, LogSegment replacement) {
+        int before = layout;
+        layout = before + 1;
+        local.segments().replace(replaced, replacement);
+        offsets.forgetPositions();
+        layout = before + 2;
+    }
+
+    /** A read without the lock is valid if this number is even before it, and the same after it. */
+    int layout() {
+        return layout;
     }
 
     /** Nothing is appended any more, and failures of the disk no longer count. */

@@ -8,6 +8,7 @@ import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.NoSpace.ForceFailedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,7 @@ final class LogTruncation {
     private final SegmentDeleter deleter;
     private final SegmentReplacements replacements;
     private volatile PlatformFiles.Change checkpointer = () -> {};
+    private final AtomicInteger committedTruncations = new AtomicInteger();
     private long lowestOffset = Long.MAX_VALUE;
 
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
@@ -96,6 +98,10 @@ final class LogTruncation {
         }
     }
 
+    int committedTruncations() {
+        return committedTruncations.get();
+    }
+
     /** Comes first, so that recovery checks everything that a crash may leave half done. */
     private void lowerRecoveryPoint(long offset) throws IOException {
         local.updateRecoveryPoint(Math.min(local.recoveryPoint(), offset));
@@ -135,6 +141,9 @@ final class LogTruncation {
 
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
+        if (offset < log.highWatermark() || offset == 0) {
+            committedTruncations.incrementAndGet();
+        }
         long end = log.logEndOffset();
         log.producers.rebuild(local.segments(), end);
         // The position of the old high watermark may be gone even if the offset still exists.

@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
@@ -30,18 +31,33 @@ final class RecoveryFiles {
 
     private final Path directory;
     private final String ident;
+    private final Keys keys;
     private List<String> names;
 
-    RecoveryFiles(Path directory, String ident) {
+    /** Reads the keys of segments. */
+    @FunctionalInterface
+    interface Keys {
+        /** Null if the file is not encrypted. */
+        SegmentKey of(Path file) throws IOException;
+    }
+
+    RecoveryFiles(Path directory, String ident, Keys keys) {
+        this.keys = keys;
         this.directory = directory;
         this.ident = ident;
     }
 
     /** Cleans up the directory, and returns the names of the remaining files. */
-    List<String> settle() throws IOException {
-        names = LogLoader.list(directory);
+    List<String> settle(List<String> found) throws IOException {
+        names = found;
         if (names.stream().noneMatch(RecoveryFiles::isUnfinished)) {
             return names;
+        }
+        for (String name : names) {
+            if (name.endsWith(LogFileNames.LOG) || name.endsWith(LogFileNames.LOG + LogFileNames.SWAP)) {
+                // Throws before anything is changed if the key does not fit.
+                keys.of(directory.resolve(name));
+            }
         }
         long minCleaned = names.stream()
                 .filter(name -> name.endsWith(LogFileNames.CLEANED))
@@ -96,9 +112,11 @@ final class RecoveryFiles {
     }
 
     /** The offset after the last batch of a complete log file. */
-    private static long nextOffset(Path file, long baseOffset) throws IOException {
+    private long nextOffset(Path file, long baseOffset) throws IOException {
         long next = baseOffset;
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        SegmentKey key = keys.of(file);
+        try (FileChannel raw = FileChannel.open(file, StandardOpenOption.READ)) {
+            FileChannel channel = key == null ? raw : key.open(raw);
             int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
             FileBatchCursor cursor = new FileRecords(channel, 0, size).batches(0);
             while (cursor.next()) {

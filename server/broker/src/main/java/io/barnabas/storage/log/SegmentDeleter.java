@@ -65,6 +65,14 @@ final class SegmentDeleter {
         }
     }
 
+    /** Removes the names of the marked {@code .log} files. Those that are open stay readable until their deletion is due. */
+    void unlinkMarked() throws IOException {
+        for (LogSegment segment : marked) {
+            PlatformFiles.deleteIfExists(
+                    local.directory().resolve(segment.logFile().getFileName()));
+        }
+    }
+
     /** Closes the files that are marked until their next use. */
     void closeUntilUse() throws IOException {
         for (LogSegment segment : marked) {

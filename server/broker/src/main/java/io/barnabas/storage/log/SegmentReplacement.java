@@ -28,6 +28,7 @@ public final class SegmentReplacement implements AutoCloseable {
     private final LogState log;
     private final LocalLog local;
     private final SegmentDeleter deleter;
+    private final LogAppender appender;
     private final Runnable onEnd;
     private final Runnable afterStep;
     private volatile boolean aborted;
@@ -35,7 +36,8 @@ public final class SegmentReplacement implements AutoCloseable {
     /** The segment that is being written; its files are in the log's directory, wherever that goes. */
     private LogSegment inProgress;
 
-    SegmentReplacement(LogState log, SegmentDeleter deleter, Runnable onEnd, Runnable afterStep) {
+    SegmentReplacement(LogState log, SegmentDeleter deleter, LogAppender appender, Runnable onEnd, Runnable afterStep) {
+        this.appender = appender;
         this.log = log;
         this.local = log.local;
         this.deleter = deleter;
@@ -61,12 +63,38 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
+    /** Ends the appends to a segment that has records, so that it can be replaced. */
+    public void rollIfActive(LogSegment segment) throws IOException {
+        log.lock.lock();
+        try {
+            throwIfAborted();
+            if (segment == local.segments().last()) {
+                appender.roll(log.logEndOffset());
+            }
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /** Removes the files of replaced and deleted segments from the directory now. Running reads continue. */
+    public void unlinkDeleted() throws IOException {
+        log.lock.lock();
+        try {
+            throwIfAborted();
+            deleter.unlinkMarked();
+        } finally {
+            log.lock.unlock();
+        }
+        PlatformFiles.flushDirectory(local.directory());
+    }
+
     /** A new segment, empty, its files {@code .cleaned}; one at a time. */
     public LogSegment create(long baseOffset) throws IOException {
         log.lock.lock();
         try {
             throwIfAborted();
             inProgress = LogSegment.createCleaned(local.directory(), baseOffset, local.segmentConfig());
+            inProgress.begin(local.keyForNewSegments());
             return inProgress;
         } finally {
             log.lock.unlock();
@@ -91,7 +119,7 @@ public final class SegmentReplacement implements AutoCloseable {
                         "Retention has removed segments of " + log.topicPartition() + " that were being cleaned");
             }
             exchangeFiles(cleaned, replaced);
-            local.segments().replace(replaced, cleaned);
+            log.replace(replaced, cleaned);
             inProgress = null;
             deleter.deleteMarked(replaced, replaced.subList(1, replaced.size()));
         } catch (IOException e) {

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 public final class SegmentReplacements {
     private final LogState log;
     private final SegmentDeleter deleter;
+    private final LogAppender appender;
     private volatile SegmentReplacement current;
     private volatile Runnable truncationListener = () -> {};
 
-    SegmentReplacements(LogState log, SegmentDeleter deleter) {
+    SegmentReplacements(LogState log, SegmentDeleter deleter, LogAppender appender) {
+        this.appender = appender;
         this.log = log;
         this.deleter = deleter;
     }
@@ -21,7 +23,7 @@ public final class SegmentReplacements {
     /**
      * Begins a cleaning; to be closed. There is one at a time.
      *
-     * @throws ReplacementAbortedException the log is closed
+     * @throws ReplacementAbortedException the log is closed, or another one runs
      */
     public SegmentReplacement begin() {
         return begin(() -> {});
@@ -35,9 +37,10 @@ public final class SegmentReplacements {
                 throw new ReplacementAbortedException("The log for partition " + log.topicPartition() + " is closed");
             }
             if (current != null) {
-                throw new IllegalStateException(log.topicPartition() + " is being cleaned already");
+                throw new ReplacementAbortedException(
+                        "The segments of " + log.topicPartition() + " are being rewritten already");
             }
-            current = new SegmentReplacement(log, deleter, this::end, afterStep);
+            current = new SegmentReplacement(log, deleter, appender, this::end, afterStep);
             return current;
         } finally {
             log.lock.unlock();

@@ -52,6 +52,7 @@ public final class UnifiedLog implements PartitionLog {
     private final LogTruncation truncation;
     private final LogProducers producers;
     private final LogLifecycle lifecycle;
+    private final LogEncryption encryption;
     private volatile Runnable retentionListener = () -> {};
 
     /** Put together by {@link LogLoader}. */
@@ -64,7 +65,8 @@ public final class UnifiedLog implements PartitionLog {
         this.appender = new LogAppender(state, flush);
         SegmentDeleter deleter = new SegmentDeleter(state);
         this.retention = new LogRetention(state, deleter);
-        this.replacements = new SegmentReplacements(state, deleter);
+        this.replacements = new SegmentReplacements(state, deleter, appender);
+        this.encryption = new LogEncryption(state);
         this.truncation = new LogTruncation(state, deleter, replacements);
         this.producers = new LogProducers(state);
         this.lifecycle = new LogLifecycle(state, topicId, replacements);
@@ -260,7 +262,11 @@ public final class UnifiedLog implements PartitionLog {
      */
     private <T> T readFiles(String what, FileRead<T> read) {
         try {
-            return read.run();
+            int layout = state.layout();
+            T result = read.run();
+            if (layout % 2 == 0 && layout == state.layout()) {
+                return result;
+            }
         } catch (IOException | CorruptIndexException | CorruptRecordException e) {
             LOG.debug("Error while {} {}: it is tried again", what, topicPartition(), e);
         }
@@ -371,6 +377,11 @@ public final class UnifiedLog implements PartitionLog {
         return local.segments().all();
     }
 
+    /** Where the next segment begins, or else the log ends. */
+    public long segmentEndOffset(LogSegment segment) {
+        return local.endOf(segment);
+    }
+
     @Override
     public int numberOfSegments() {
         return local.segments().size();
@@ -421,6 +432,15 @@ public final class UnifiedLog implements PartitionLog {
     /** The interface through which the log cleaner replaces segments. */
     public SegmentReplacements replacements() {
         return replacements;
+    }
+
+    public LogEncryption encryption() {
+        return encryption;
+    }
+
+    /** How often records below the high watermark were truncated, which the log may then copy again. */
+    public int committedTruncations() {
+        return truncation.committedTruncations();
     }
 
     /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */

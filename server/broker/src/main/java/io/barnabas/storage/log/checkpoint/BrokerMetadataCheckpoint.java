@@ -4,13 +4,22 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A log directory's {@code meta.properties}, version 0. */
 public final class BrokerMetadataCheckpoint {
     public static final String NAME = "meta.properties";
+
+    private static final String PLAIN = "0";
+    /** Apache Kafka refuses to start with it. Otherwise it would take encrypted segments for damaged ones, and cut them to zero bytes. */
+    private static final String ENCRYPTED = "100";
+
+    private static final Pattern VERSION_LINE = Pattern.compile("(?m)^[ \\t]*version[ \\t]*[=: ][ \\t]*(\\d+).*\\R?");
 
     /** The directory belongs to a KRaft cluster. */
     public static final class KRaftException extends IOException {
@@ -50,7 +59,7 @@ public final class BrokerMetadataCheckpoint {
                     + "and this broker works with ZooKeeper. Keep Apache Kafka on this broker: its data cannot be "
                     + "taken over. For a new cluster, set log.dirs to another directory.");
         }
-        if (!version.equals("0")) {
+        if (!version.equals(PLAIN) && !version.equals(ENCRYPTED)) {
             throw new IOException(file.file() + " has version=" + version + ", but only version 0 is known. "
                     + "Check that log.dirs names a Kafka log directory of a ZooKeeper cluster.");
         }
@@ -63,13 +72,28 @@ public final class BrokerMetadataCheckpoint {
     /** Replaces the content, forced to the device. */
     public void write(MetaProperties meta) throws IOException {
         Properties properties = new Properties();
-        properties.setProperty("version", "0");
+        properties.setProperty("version", PLAIN);
         meta.brokerId().ifPresent(id -> properties.setProperty("broker.id", Integer.toString(id)));
         meta.clusterId().ifPresent(id -> properties.setProperty("cluster.id", id));
         meta.directoryId().ifPresent(id -> properties.setProperty("directory.id", id));
         StringWriter content = new StringWriter();
         properties.store(content, "");
         file.write(content.toString(), true);
+    }
+
+    /** Whether the directory may have encrypted logs. */
+    public boolean isMarked() throws IOException {
+        Matcher version = VERSION_LINE.matcher(Objects.requireNonNullElse(file.read(), ""));
+        return version.find() && version.group(1).equals(ENCRYPTED);
+    }
+
+    /** Sets or removes that mark, forced to the device. The other lines stay. */
+    public void mark(boolean encrypted) throws IOException {
+        String others = VERSION_LINE
+                .matcher(Objects.requireNonNullElse(file.read(), ""))
+                .replaceAll("")
+                .strip();
+        file.write(others + "\nversion=" + (encrypted ? ENCRYPTED : PLAIN) + "\n", true);
     }
 
     private OptionalInt brokerId(String value) throws IOException {

@@ -183,7 +183,7 @@ final class Cleaning {
                     legacyHorizon,
                     lastModified,
                     retain ? "retaining" : "discarding");
-            transactions.addAborted(log.abortedTransactions(segment.baseOffset(), endOf(segment)));
+            transactions.addAborted(log.abortedTransactions(segment.baseOffset(), log.segmentEndOffset(segment)));
             CleaningRun run = new CleaningRun(
                     cleanable.firstUncleanableOffset(),
                     time.milliseconds(),
@@ -232,16 +232,6 @@ final class Cleaning {
 
     private List<LogSegment> segmentsBelow(long offset) {
         return segments(0, offset);
-    }
-
-    /** Where the next segment begins; a segment that is being cleaned is never the last. */
-    private long endOf(LogSegment segment) {
-        for (LogSegment each : log.logSegments()) {
-            if (each.baseOffset() > segment.baseOffset()) {
-                return each.baseOffset();
-            }
-        }
-        return log.logEndOffset();
     }
 
     /** Tombstones of the old formats have no delete horizon. Theirs is derived from the age of the log's clean part. */

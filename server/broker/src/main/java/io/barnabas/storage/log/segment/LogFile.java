@@ -2,6 +2,8 @@ package io.barnabas.storage.log.segment;
 
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
@@ -22,7 +24,12 @@ import java.util.List;
  */
 final class LogFile {
     private volatile Path path;
+    private volatile FileChannel file;
+    /** The file, or its plaintext. */
     private volatile FileChannel channel;
+    /** Null if it is not encrypted. */
+    private volatile SegmentKey key;
+
     private volatile int size;
     private volatile boolean closed;
 
@@ -33,32 +40,77 @@ final class LogFile {
 
     /** Creates an empty file, or truncates the existing one to size 0. */
     static LogFile create(Path path, int preallocateBytes) throws IOException {
-        LogFile file = new LogFile(path, 0);
-        file.channel =
+        LogFile created = new LogFile(path, 0);
+        FileChannel file =
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        created.use(file, null);
         try {
-            if (file.channel.size() > 0) {
-                file.channel.truncate(0);
+            if (file.size() > 0) {
+                file.truncate(0);
             }
             if (preallocateBytes > 0) {
-                file.channel.write(ByteBuffer.allocate(1), preallocateBytes - 1L);
+                file.write(ByteBuffer.allocate(1), preallocateBytes - 1L);
             }
         } catch (IOException e) {
-            file.close();
+            created.close();
             Files.deleteIfExists(path);
             throw e;
         }
-        return file;
+        return created;
     }
 
-    /** An existing file. It has been checked but not opened yet. */
-    static LogFile existing(Path path) throws IOException {
-        long size = Files.size(path);
+    /**
+     * An existing file. It has been checked but not opened yet.
+     *
+     * @param key from its header; null if it is not encrypted
+     */
+    static LogFile existing(Path path, SegmentKey key) throws IOException {
+        long size = Files.size(path) - (key == null ? 0 : SegmentKey.HEADER_BYTES);
         if (size > Integer.MAX_VALUE) {
             throw new IOException("The size of segment " + path + " (" + size + ") is larger than the maximum allowed "
                     + "segment size of " + Integer.MAX_VALUE);
         }
-        return new LogFile(path, (int) size);
+        LogFile existing = new LogFile(path, (int) size);
+        existing.key = key;
+        return existing;
+    }
+
+    private void use(FileChannel open, SegmentKey newKey) {
+        file = open;
+        key = newKey;
+        channel = newKey == null ? open : newKey.open(open);
+    }
+
+    boolean isEncrypted() {
+        return key != null;
+    }
+
+    /** Whether the next append may go into this file. An empty one can always {@link #begin} again. */
+    boolean takesAppends(boolean encrypted) {
+        SegmentKey current = key;
+        return size == 0 || (current == null ? !encrypted : encrypted && current.mayWriteAt(size));
+    }
+
+    /** Prepares an empty file for its first append: with a new key, or without encryption if {@code topicKey} is null. */
+    synchronized void begin(TopicKey topicKey) throws IOException {
+        if (size > 0) {
+            throw new IllegalStateException(path + " has records already");
+        }
+        if (key != null || topicKey != null) {
+            open();
+            file.truncate(0);
+            use(file, null);
+            if (topicKey != null) {
+                use(file, SegmentKey.create(file, topicKey));
+            }
+        }
+    }
+
+    /** Makes sure that a file which looks damaged from its first byte is not just encrypted. */
+    void throwIfEncryptedWithoutKey() throws IOException {
+        if (key == null) {
+            SegmentKey.read(channel(), path, null);
+        }
     }
 
     Path path() {
@@ -195,7 +247,7 @@ final class LogFile {
             if (closed) {
                 throw new ClosedChannelException();
             }
-            channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            use(FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE), key);
         }
         return channel;
     }

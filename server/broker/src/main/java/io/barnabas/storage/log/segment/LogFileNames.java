@@ -118,6 +118,14 @@ public final class LogFileNames {
         }
     }
 
+    /** Whether a directory can belong to the topic. A mark cuts a long name short. */
+    public static boolean isOf(String topic, String directoryName) {
+        return partition(directoryName)
+                .filter(tp -> tp.topic().equals(topic)
+                        || (directoryName.length() == MAX_DIR_NAME && topic.startsWith(tp.topic())))
+                .isPresent();
+    }
+
     private static String unmarked(String directoryName) {
         if (!directoryName.endsWith(DELETE_DIR)
                 && !directoryName.endsWith(FUTURE_DIR)

@@ -5,6 +5,8 @@ import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.index.OffsetIndex;
 import io.barnabas.storage.log.index.OffsetPosition;
@@ -87,9 +89,14 @@ public final class LogSegment {
         return segment;
     }
 
-    /** The segment whose {@code .log} is there. No file is opened before it is needed. */
-    public static LogSegment open(Path directory, long baseOffset, SegmentConfig config) throws IOException {
-        LogFile log = LogFile.existing(LogFileNames.file(directory, baseOffset, LogFileNames.LOG));
+    /**
+     * The segment whose {@code .log} is there. No file is opened before it is needed.
+     *
+     * @param key from the file's header; null if it is not encrypted
+     */
+    public static LogSegment open(Path directory, long baseOffset, SegmentConfig config, SegmentKey key)
+            throws IOException {
+        LogFile log = LogFile.existing(LogFileNames.file(directory, baseOffset, LogFileNames.LOG), key);
         LogSegment segment = new LogSegment(directory, baseOffset, config, log, "");
         if (log.size() == 0) {
             segment.maxTimestampSoFar = TimeIndexEntry.UNKNOWN;
@@ -104,6 +111,20 @@ public final class LogSegment {
     /** Bytes appended. */
     public int size() {
         return log.size();
+    }
+
+    public boolean isEncrypted() {
+        return log.isEncrypted();
+    }
+
+    /** Whether records may be appended in this form. An encrypted segment takes none after a restart, or after it was shortened. */
+    public boolean takesAppends(boolean encrypted) {
+        return log.takesAppends(encrypted);
+    }
+
+    /** Call before the first append to an empty segment. It gets a new key, or none if {@code topicKey} is null. */
+    public void begin(TopicKey topicKey) throws IOException {
+        log.begin(topicKey);
     }
 
     public Path logFile() {

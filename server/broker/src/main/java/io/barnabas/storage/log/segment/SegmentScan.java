@@ -57,6 +57,7 @@ public final class SegmentScan {
         }
         int truncated = log.size() - validBytes;
         if (truncated > 0) {
+            log.throwIfEncryptedWithoutKey();
             log.truncate(validBytes);
         }
         segment.recovered(validBytes - lastEntryAt);

@@ -1,0 +1,92 @@
+package io.barnabas.storage.compaction;
+
+import io.barnabas.common.record.EmptiedBatch;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.compression.BufferSupplier;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.Iterator;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes the records with certain keys from batches, and nothing else. Unlike compaction it keeps tombstones, aborted records, records
+ * without a key, and every batch, if necessary empty. So epochs, sequence numbers and open transactions survive. Not thread-safe.
+ */
+public final class BatchEraser {
+    private final Predicate<ByteBuffer> keys;
+    private final long endOffset;
+    private final long logEndOffset;
+    private final BufferSupplier buffers;
+    private final BitSet kept = new BitSet();
+    private long matches;
+    private long firstMatch = -1;
+    private long lastMatch = -1;
+    private boolean movesEnd;
+
+    /** @param endOffset records from here on stay */
+    public BatchEraser(Predicate<ByteBuffer> keys, long endOffset, long logEndOffset, BufferSupplier buffers) {
+        this.keys = keys;
+        this.endOffset = endOffset;
+        this.logEndOffset = logEndOffset;
+        this.buffers = buffers;
+    }
+
+    /** Counts the records that have to go, and returns whether the batch has one. */
+    public boolean inspect(RecordBatch batch) {
+        kept.clear();
+        if (batch.isControlBatch()) {
+            return false;
+        }
+        long before = matches;
+        Iterator<Record> records = batch.iterator(buffers);
+        for (int index = 0; records.hasNext(); index++) {
+            Record record = records.next();
+            if (record.offset() >= endOffset || !record.hasKey() || !keys.test(record.key())) {
+                kept.set(index);
+            } else if (batch.magic() < RecordBatch.MAGIC_VALUE_V2 && record.offset() == logEndOffset - 1) {
+                // Such a batch cannot be empty, so followers and consumers would never reach the end of the log.
+                movesEnd = true;
+                kept.set(index);
+            } else {
+                matches++;
+                firstMatch = firstMatch < 0 ? record.offset() : firstMatch;
+                lastMatch = record.offset();
+            }
+        }
+        return matches > before;
+    }
+
+    /** The batch without these records. Null only for a batch of the old formats that has no others. */
+    public @Nullable RecordBatch erase(RecordBatch batch) {
+        if (!inspect(batch)) {
+            return batch;
+        }
+        if (!kept.isEmpty()) {
+            return FilteredBatch.of(batch, kept, OptionalLong.empty(), buffers);
+        }
+        return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? EmptiedBatch.of(batch) : null;
+    }
+
+    /** The records that it has found so far, without one that {@link #movesEnd}. */
+    public long matches() {
+        return matches;
+    }
+
+    /** The offset of the first of them, or -1. */
+    public long firstMatch() {
+        return firstMatch;
+    }
+
+    /** The offset of the last of them, or -1. */
+    public long lastMatch() {
+        return lastMatch;
+    }
+
+    /** Whether it has kept the last record of the log although its key matches. */
+    public boolean movesEnd() {
+        return movesEnd;
+    }
+}

@@ -1,0 +1,25 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.TopicPartition;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+
+/** Work that a log needs after it is loaded and before it is served. It runs on the thread that loads the log. */
+public interface LoadHook {
+    /** No log needs any. */
+    LoadHook NONE = new LoadHook() {
+        @Override
+        public boolean hasWork(TopicPartition partition) {
+            return false;
+        }
+
+        @Override
+        public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
+    };
+
+    /** Such a log is loaded after the others. */
+    boolean hasWork(TopicPartition partition);
+
+    /** If it throws, the log stays offline until a later attempt succeeds. */
+    void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException;
+}

@@ -1,0 +1,13 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import java.io.IOException;
+
+/** A log cannot be served now, although neither it nor its disk is damaged. */
+final class LoadPostponedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    LoadPostponedException(Exception cause) {
+        super(cause instanceof KeyUnavailableException ? cause.getMessage() : cause.toString(), cause);
+    }
+}

@@ -1,0 +1,139 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.encryption.MasterKey.Wrapped;
+import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The key files of a broker's logs, and the mark that keeps Apache Kafka out of its log directories. All directories are marked before
+ * the first key file is written, and until the last one is deleted. Thread-safe.
+ */
+public final class LogKeys {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
+
+    private final Collection<LogDir> dirs;
+    private final Set<LogDir> marked = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean refusedLogs = new AtomicBoolean();
+    private volatile Keyring ring = Keyring.WITHOUT_MASTER_KEY;
+
+    LogKeys(Collection<LogDir> dirs) {
+        this.dirs = dirs;
+    }
+
+    /** Call before the logs are loaded. Without it, there is no master key. */
+    public void use(Keyring keyring) {
+        ring = keyring;
+    }
+
+    public Keyring ring() {
+        return ring;
+    }
+
+    /** Whether any directory has the mark. */
+    public boolean isMarked() {
+        return !marked.isEmpty();
+    }
+
+    /** Whether a log was not created for lack of a key. */
+    public boolean hasRefusals() {
+        return refusedLogs.get();
+    }
+
+    boolean takeRefusals() {
+        return refusedLogs.getAndSet(false);
+    }
+
+    /** Only then its segments may have headers, so other brokers do not have to open each of them at their start. */
+    boolean isMarked(LogDir dir) {
+        return marked.contains(dir);
+    }
+
+    void readMark(LogDir dir) throws IOException {
+        if (new BrokerMetadataCheckpoint(dir.path()).isMarked()) {
+            marked.add(dir);
+        }
+    }
+
+    /** Gets the key for a new log, before its directory is created. It throws KAFKA_STORAGE_ERROR, which makes the replica offline. */
+    void prepare(TopicPartition tp, LogConfig config) {
+        try {
+            if (config.encrypted()) {
+                ring.forNewLog(tp.topic());
+            }
+        } catch (KeyUnavailableException e) {
+            refusedLogs.set(true);
+            throw new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR, "The encrypted log of " + tp + " cannot be created. " + e.getMessage());
+        }
+    }
+
+    /** Unwraps the key in a partition's directory, which may have been copied from another log directory. Null if there is none. */
+    TopicKey open(LogContext log, Path directory) throws IOException {
+        Wrapped wrapped = TopicKeyFile.read(directory).orElse(null);
+        if (wrapped == null) {
+            return null;
+        }
+        mark(log.logDir());
+        return ring.open(log.topicPartition().topic(), wrapped);
+    }
+
+    synchronized void store(LogDir dir, Path directory, TopicKey key) throws IOException {
+        mark(dir);
+        TopicKeyFile.write(directory, key.wrapped());
+    }
+
+    private synchronized void mark(LogDir needed) throws IOException {
+        for (LogDir dir : dirs) {
+            try {
+                if (!marked.contains(dir) && (dir == needed || !dir.isOffline())) {
+                    new BrokerMetadataCheckpoint(dir.path()).mark(true);
+                    marked.add(dir);
+                    LOG.info("Log directory {} is marked for encrypted logs. Apache Kafka cannot use it any more", dir);
+                }
+            } catch (IOException e) {
+                // Another directory gets its mark before its own first key.
+                if (dir == needed) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Removes the marks if no directory has a key any more. Call only while all logs are open: others may have lost their key file. */
+    synchronized void unmarkIfUnused() throws IOException {
+        List<LogDir> online = dirs.stream().filter(dir -> !dir.isOffline()).toList();
+        for (LogDir dir : online) {
+            for (String name : LogLoader.list(dir.path())) {
+                if (Files.exists(dir.path().resolve(name).resolve(TopicKeyFile.NAME))) {
+                    return;
+                }
+            }
+        }
+        for (LogDir dir : online) {
+            if (marked.contains(dir)) {
+                // Deleted directories with encrypted logs must not come back.
+                PlatformFiles.flushDirectory(dir.path());
+                new BrokerMetadataCheckpoint(dir.path()).mark(false);
+                marked.remove(dir);
+                LOG.info("Log directory {} has no encrypted logs any more. Apache Kafka can use it again", dir);
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives encryption and erasure what lies outside the open logs: keys, logs that wait to be loaded, and directories that are out of use. */
+public final class LogUpkeep {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
+
+    private final LogDirs dirs;
+    private final FutureLogs futureLogs;
+    private final Object creationLock;
+    private final BiFunction<LogDir, TopicPartition, LogContext> contexts;
+    private final LogConfigs configs;
+    private final Runnable askForRoles;
+    private volatile LoadHook hook = LoadHook.NONE;
+    /** Null until the logs are found. */
+    private volatile LogLoading loading;
+
+    /** Works on a log. */
+    @FunctionalInterface
+    public interface Work {
+        void run(UnifiedLog log) throws IOException;
+    }
+
+    /** @param creationLock the monitor under which logs are created and deleted */
+    LogUpkeep(
+            LogDirs dirs,
+            FutureLogs futureLogs,
+            Object creationLock,
+            BiFunction<LogDir, TopicPartition, LogContext> contexts,
+            LogConfigs configs,
+            Runnable askForRoles) {
+        this.dirs = dirs;
+        this.futureLogs = futureLogs;
+        this.creationLock = creationLock;
+        this.contexts = contexts;
+        this.configs = configs;
+        this.askForRoles = askForRoles;
+    }
+
+    public LogKeys keys() {
+        return dirs.keys();
+    }
+
+    /** Call before the logs are loaded. */
+    public void beforeServing(LoadHook work) {
+        hook = work;
+    }
+
+    LoadHook hook() {
+        return hook;
+    }
+
+    void follow(LogLoading started) {
+        loading = started;
+    }
+
+    /** The settings of a topic, also if it has no open log. */
+    public LogConfig config(String topic) {
+        return configs.of(topic);
+    }
+
+    /** The cluster's default for {@link LogConfig#encrypted}. */
+    public boolean encryptsByDefault() {
+        return configs.defaults().encrypted();
+    }
+
+    /** Why logs are offline that may yet be loaded. */
+    public SortedMap<TopicPartition, String> postponed() {
+        return loading == null ? new TreeMap<>() : loading.postponed();
+    }
+
+    /** The name in the key file of such a log; empty if it has none. */
+    public String masterKeyOfPostponed(TopicPartition tp) {
+        return loading == null ? "" : loading.masterKeyOfPostponed(tp);
+    }
+
+    /**
+     * Tries again to load them, on this thread.
+     *
+     * @param hasMasterKey whether it works now. Then the logs that were not created for lack of it get another chance too
+     */
+    public void retry(boolean hasMasterKey) {
+        boolean loaded = loading != null && loading.retryPostponed();
+        if ((hasMasterKey && keys().takeRefusals()) || loaded) {
+            askForRoles.run();
+        }
+    }
+
+    /** Whether a log of the partition is being loaded or copied to another directory, or waits for its load. */
+    public boolean hasOtherLog(TopicPartition tp) {
+        return futureLogs.has(tp) || loading == null || loading.isLoading(tp) || loading.isPostponed(tp);
+    }
+
+    /** Lets Apache Kafka use the log directories again if no log needs a key any more. */
+    public void unmarkIfUnused() throws IOException {
+        if (keys().isMarked() && loading != null && loading.isComplete()) {
+            // Nobody else would delete the copies that a move has left behind.
+            deleteLeftovers(directory -> Files.exists(directory.resolve(TopicKeyFile.NAME)));
+            keys().unmarkIfUnused();
+        }
+    }
+
+    /**
+     * Deals with the directories of a topic that are not replicas in use. Those of deleted replicas and interrupted moves are deleted now.
+     * Those that Apache Kafka has set aside as stray are kept for an operator, so they are opened for the work.
+     */
+    public void sweep(String topic, Work onStray) throws IOException {
+        Predicate<Path> ofTopic =
+                directory -> LogFileNames.isOf(topic, directory.getFileName().toString());
+        deleteLeftovers(ofTopic);
+        for (LogDir dir : dirs.online()) {
+            for (Path directory :
+                    marked(dir, LogFileNames.STRAY_DIR).filter(ofTopic).toList()) {
+                TopicPartition tp = LogFileNames.partition(
+                                directory.getFileName().toString())
+                        .orElseThrow();
+                LogLoader loader = new LogLoader(
+                        contexts.apply(dir, tp),
+                        directory,
+                        configs.of(topic),
+                        new LogLoader.Checkpoint(0, 0, 0, false));
+                try {
+                    UnifiedLog log = loader.load();
+                    try {
+                        onStray.run(log);
+                    } finally {
+                        log.close();
+                    }
+                } finally {
+                    loader.abandon();
+                }
+            }
+            PlatformFiles.flushDirectory(dir.path());
+        }
+    }
+
+    private void deleteLeftovers(Predicate<Path> which) throws IOException {
+        List<Path> found = new ArrayList<>();
+        synchronized (creationLock) {
+            for (LogDir dir : dirs.online()) {
+                Stream.concat(marked(dir, LogFileNames.DELETE_DIR), marked(dir, LogFileNames.FUTURE_DIR))
+                        .forEach(found::add);
+            }
+            futureLogs.all().forEach(log -> found.remove(log.directory()));
+        }
+        for (Path directory : found) {
+            if (which.test(directory)) {
+                LOG.info("Deleting {} now", directory);
+                LocalLog.deleteTree(directory);
+            }
+        }
+    }
+
+    private static Stream<Path> marked(LogDir dir, String mark) throws IOException {
+        return LogLoader.list(dir.path()).stream()
+                .sorted()
+                .filter(name -> LogFileNames.isMarked(name, mark))
+                .map(dir.path()::resolve);
+    }
+}

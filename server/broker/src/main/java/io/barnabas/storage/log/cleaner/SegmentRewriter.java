@@ -1,0 +1,189 @@
+package io.barnabas.storage.log.cleaner;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.compaction.BatchEraser;
+import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.SegmentReplacement;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes single segments again: without the records of certain keys, or in another encryption. It swaps them as the log cleaner does,
+ * and is limited to the cleaner's rate. Thread-safe. A log is rewritten or cleaned by one thread at a time, and its other users get a
+ * {@link ReplacementAbortedException}, as after a truncation.
+ */
+public final class SegmentRewriter implements AutoCloseable {
+    private static final int IO_BYTES = 256 * 1024;
+
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Throttler throttler;
+
+    /**
+     * What a log has after an erasure.
+     *
+     * @param readBytes in which no key was found when they were read last
+     * @param movesEnd see {@link BatchEraser#movesEnd}
+     */
+    public record Erased(long readBytes, boolean movesEnd) {}
+
+    /**
+     * What a part of a log has.
+     *
+     * @param nextOffset where the next part begins; -1 at the end of the log
+     */
+    public record Inspected(BatchEraser found, long readBytes, long nextOffset) {}
+
+    public SegmentRewriter(double bytesPerSecond, Time time) {
+        this.throttler = new Throttler(bytesPerSecond, time, this::pause);
+    }
+
+    /** Follows {@code log.cleaner.io.max.bytes.per.second}. */
+    public void updateRate(double bytesPerSecond) {
+        throttler.updateRate(bytesPerSecond);
+    }
+
+    /**
+     * Removes the records with these keys below an offset, also those below the log start offset. Each segment that the log has afterwards
+     * was read without a match, and no file of an older one is left. A running compaction is aborted, so that the next call succeeds.
+     *
+     * @param onRemoved gets the number of records for each segment that is replaced
+     */
+    public Erased erase(
+            UnifiedLog log, KeyHashes keys, long endOffset, BooleanSupplier cancelled, LongConsumer onRemoved)
+            throws IOException {
+        log.replacements().abort();
+        try (SegmentReplacement replacement = log.replacements().begin()) {
+            Pass pass = new Pass(log, replacement, cancelled);
+            BatchEraser eraser =
+                    new BatchEraser(keys.newMatcher(), endOffset, log.logEndOffset(), new BufferSupplier(4));
+            long readBytes = 0;
+            for (LogSegment listed : log.logSegments()) {
+                if (listed.baseOffset() >= endOffset || !log.logSegments().contains(listed)) {
+                    continue;
+                }
+                LogSegment segment = listed;
+                if (!pass.isFreeOf(eraser, segment)) {
+                    long before = eraser.matches();
+                    segment = pass.rewrite(segment, eraser::erase);
+                    onRemoved.accept(eraser.matches() - before);
+                    if (!pass.isFreeOf(eraser, segment)) {
+                        throw new IllegalStateException(segment.logFile() + " still has an erased key");
+                    }
+                }
+                readBytes += segment.size();
+            }
+            replacement.unlinkDeleted();
+            return new Erased(readBytes, eraser.movesEnd());
+        }
+    }
+
+    /** Takes one step towards the encryption that the log's settings ask for. Returns false when there is none left. */
+    public boolean recode(UnifiedLog log) throws IOException {
+        log.encryption().updateKey();
+        try (SegmentReplacement replacement = log.replacements().begin()) {
+            LogSegment outdated = log.encryption().firstOutdated();
+            if (outdated != null) {
+                new Pass(log, replacement, () -> false).rewrite(outdated, batch -> batch);
+            }
+            replacement.unlinkDeleted();
+            log.encryption().dropUnusedKey();
+            return outdated != null;
+        }
+    }
+
+    /** Looks for keys in about {@code maxBytes} of a log. It changes nothing and is not throttled, like a consumer. */
+    public static Inspected inspect(UnifiedLog log, KeyHashes keys, long fromOffset, int maxBytes) throws IOException {
+        BatchEraser eraser =
+                new BatchEraser(keys.newMatcher(), Long.MAX_VALUE, log.logEndOffset(), new BufferSupplier(4));
+        long readBytes = 0;
+        for (LogSegment segment : log.logSegments().stream()
+                .dropWhile(each -> log.segmentEndOffset(each) <= fromOffset)
+                .toList()) {
+            FileBatchCursor cursor = segment.translateOffset(fromOffset);
+            for (; cursor != null; cursor = cursor.next() ? cursor : null) {
+                RecordBatch batch = cursor.load(Integer.MAX_VALUE);
+                eraser.inspect(batch);
+                readBytes += batch.sizeInBytes();
+                if (readBytes >= maxBytes) {
+                    return new Inspected(eraser, readBytes, batch.nextOffset());
+                }
+            }
+        }
+        return new Inspected(eraser, readBytes, -1);
+    }
+
+    private void pause(long ns) {
+        try {
+            var unused = closed.await(ns, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Aborts what is running, and all that follows. */
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+
+    /** The work on one log. */
+    private final class Pass {
+        private final UnifiedLog log;
+        private final SegmentReplacement replacement;
+        private final CleaningGuard guard;
+        private final SegmentBatches batches;
+
+        Pass(UnifiedLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
+            this.log = log;
+            this.replacement = replacement;
+            this.guard =
+                    new CleaningGuard(replacement, () -> closed.getCount() == 0 || cancelled.getAsBoolean(), throttler);
+            this.batches = new SegmentBatches(IO_BYTES, guard);
+        }
+
+        boolean isFreeOf(BatchEraser eraser, LogSegment segment) throws IOException {
+            return batches.visit(segment, 0, batch -> !eraser.inspect(batch));
+        }
+
+        /** @param change returns null to leave a batch out */
+        LogSegment rewrite(LogSegment segment, UnaryOperator<RecordBatch> change) throws IOException {
+            if (!log.logDir().space().hasRoomFor(segment.size())) {
+                throw new IOException("Log directory " + log.logDir() + " has no room for a copy of a segment");
+            }
+            replacement.rollIfActive(segment);
+            // Recovery takes a gap at the end of an unflushed segment for lost records.
+            long end = log.segmentEndOffset(segment);
+            if (log.recoveryPoint() < end) {
+                log.flush();
+            }
+            if (log.recoveryPoint() < end) {
+                throw new ReplacementAbortedException("its segments could not be flushed");
+            }
+            CleanedSegment copy =
+                    new CleanedSegment(replacement.create(segment.baseOffset()), ByteBuffer.allocate(IO_BYTES), guard);
+            batches.visit(segment, 0, batch -> {
+                RecordBatch changed = change.apply(batch);
+                if (changed != null) {
+                    copy.add(changed);
+                }
+                return true;
+            });
+            copy.addAborted(segment.txnIndex().allAbortedTxns());
+            copy.finish(segment.lastModified());
+            replacement.replace(copy.segment(), List.of(segment));
+            return copy.segment();
+        }
+    }
+}
