@@ -94,6 +94,9 @@ public interface ClusterCoordination extends AutoCloseable {
     /** @param onChange called on the store's thread when the leader may have changed since the last election. It must only enqueue */
     BalancerStore balancerStore(int brokerId, Runnable onChange);
 
+    /** Each call gives a view with a listener of its own. */
+    ErasureStore erasureStore();
+
     /** Offsets of consumers that keep them in the store. */
     ConsumerOffsets consumerOffsets();
 

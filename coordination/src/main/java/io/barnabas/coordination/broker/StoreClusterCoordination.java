@@ -15,6 +15,7 @@ import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.DelegationTokenStore;
+import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordination.SessionListener;
@@ -214,6 +215,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public BalancerStore balancerStore(int brokerId, Runnable onChange) {
         return new StoreBalancerStore(store, configStore, brokerId, onChange);
+    }
+
+    @Override
+    public ErasureStore erasureStore() {
+        return new StoreErasureStore(store);
     }
 
     @Override

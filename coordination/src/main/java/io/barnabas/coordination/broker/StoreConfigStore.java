@@ -111,7 +111,10 @@ public final class StoreConfigStore implements ConfigStore {
                             .map(name -> new ConfigEntity(type + "/" + name))
                             .forEach(entity -> reads.put(
                                     entity,
-                                    stored(entity, withExtras.contains(entity.name()) || entity.equals(ConfigEntity.defaultBroker()))
+                                    stored(
+                                                    entity,
+                                                    withExtras.contains(entity.name())
+                                                            || entity.equals(ConfigEntity.defaultBroker()))
                                             .thenApply(StoreConfigStore::configsAmongAll)));
                     return Futures.all(reads.values()).thenApply(nothing -> {
                         Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();

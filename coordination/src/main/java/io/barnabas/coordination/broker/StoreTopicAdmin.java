@@ -146,7 +146,10 @@ final class StoreTopicAdmin implements TopicAdmin {
         String configPath = ConfigZNode.path(ConfigEntity.topic(topic.name()));
         byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.name(), topic.configs(), false));
         Write createTopic = Write.create(TopicZNode.path(topic.name()), TopicZNode.encode(assignment));
-        return extras.creation(topic.name(), assignment.topicId(), ExtraTopicConfigs.select(topic.name(), topic.configs(), true))
+        return extras.creation(
+                        topic.name(),
+                        assignment.topicId(),
+                        ExtraTopicConfigs.select(topic.name(), topic.configs(), true))
                 .thenCompose(further -> {
                     List<Write> creation = new ArrayList<>(further);
                     creation.add(createTopic);

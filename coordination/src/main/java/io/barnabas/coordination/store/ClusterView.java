@@ -7,14 +7,17 @@ import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.controller.ReplicaPlacer.Candidate;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -47,6 +50,25 @@ public record ClusterView(
     /** The registered brokers with their epochs, without those that stop during the read or cannot be read. */
     public static CompletableFuture<List<BrokerRegistration>> liveBrokers(MetadataStore store) {
         return store.children(BrokerIdZNode.PARENT).thenCompose(names -> brokers(store, brokerIds(names)));
+    }
+
+    /** For each registered broker, whether it is a Barnabas broker: that writes its profile together with its registration. */
+    public static CompletableFuture<Map<Integer, Boolean>> barnabasBrokers(MetadataStore store) {
+        return liveBrokers(store).thenCompose(brokers -> store.getAll(brokers.stream()
+                        .map(broker -> BrokerProfileZNode.path(broker.id()))
+                        .toList())
+                .thenApply(profiles -> {
+                    Map<Integer, Boolean> ours = new TreeMap<>();
+                    for (int i = 0; i < brokers.size(); i++) {
+                        long epoch = brokers.get(i).epoch();
+                        ours.put(
+                                brokers.get(i).id(),
+                                profiles.get(i)
+                                        .filter(node -> node.stat().mzxid() >= epoch)
+                                        .isPresent());
+                    }
+                    return ours;
+                }));
     }
 
     /** The registrations of these brokers, as far as they exist and can be read. */

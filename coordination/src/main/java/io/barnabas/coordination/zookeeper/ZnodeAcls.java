@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.coordination.znode.ErasureZNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.curator.framework.api.ACLProvider;
@@ -15,7 +16,7 @@ final class ZnodeAcls implements ACLProvider {
     private static final String CONSUMERS = "/consumers";
 
     private static final List<String> SENSITIVE =
-            List.of("/config/users", "/config/brokers", "/delegation_token/tokens");
+            List.of("/config/users", "/config/brokers", "/delegation_token/tokens", ErasureZNode.OPEN + "/");
 
     private final boolean secure;
     private final String chroot;

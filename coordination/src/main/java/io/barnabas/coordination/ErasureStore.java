@@ -1,0 +1,97 @@
+package io.barnabas.coordination;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.metadata.Erasure.Report;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The requests to erase records, and their receipts. Futures complete on the store's thread. A write that takes a {@link Progress} fails if
+ * what it depends on has changed since, or if the erasure has ended. After any failure, read again.
+ */
+public interface ErasureStore {
+    /**
+     * An erasure and the cluster at one time.
+     *
+     * @param reports by broker
+     * @param replicas of its partitions now, also those that are being added or removed. A deleted topic has none
+     * @param liveBrokers for each one that is registered, whether it is a Barnabas broker
+     * @param versions of the nodes that were read, by path
+     */
+    record Progress(
+            Erasure erasure,
+            SortedMap<Integer, Report> reports,
+            SortedMap<TopicPartition, List<Integer>> replicas,
+            Map<Integer, Boolean> liveBrokers,
+            Map<String, Integer> versions) {
+        public Report report(int broker) {
+            return reports.getOrDefault(broker, Report.NONE);
+        }
+
+        public Receipt receipt(TopicPartition partition, int broker) {
+            return report(broker).receipts().getOrDefault(partition, Receipt.NONE);
+        }
+
+        /** Rises with every change of any receipt. */
+        public long revision() {
+            return reports.values().stream().mapToLong(Report::revision).sum();
+        }
+
+        public boolean isSignedByAll() {
+            return replicas.entrySet().stream().allMatch(each -> each.getValue().stream()
+                    .allMatch(broker -> receipt(each.getKey(), broker).isSigned()));
+        }
+
+        /**
+         * Whether all replicas were free of the keys at the same time. Receipts alone do not show that: a replica may sign, lose its log, and
+         * copy the old records from a leader that signs later.
+         */
+        public boolean isConfirmedByAll() {
+            long revision = revision();
+            return isSignedByAll()
+                    && liveBrokers.entrySet().stream()
+                            .allMatch(each ->
+                                    !each.getValue() || report(each.getKey()).confirms() == revision);
+        }
+    }
+
+    /** Sets the listener for the first change of any erasure after each {@link #open}. It is called on the store's thread. */
+    void onChange(Runnable listener);
+
+    /** The ids of the open erasures. */
+    CompletableFuture<List<Uuid>> open();
+
+    /** Empty if the erasure is not open. */
+    CompletableFuture<Optional<KeyHashes>> keys(Uuid id);
+
+    /** Empty if there is no such erasure. */
+    CompletableFuture<Optional<Progress>> read(Uuid id);
+
+    /** The open erasures, and the last thousand that have ended; the oldest first. */
+    CompletableFuture<List<Erasure>> all();
+
+    /** The topics as they are now, without end offsets. It fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. */
+    CompletableFuture<List<Erasure.Topic>> topics(Set<String> names);
+
+    /** Stores a new erasure. It fails with INVALID_REQUEST if too many are open, or if the id is that of another one. */
+    CompletableFuture<Void> create(Erasure erasure, KeyHashes keys);
+
+    /** An offset that a partition's leader has told in this epoch. */
+    record EndOffset(long offset, int leaderEpoch) {}
+
+    /** Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records. */
+    CompletableFuture<Void> fixEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
+
+    CompletableFuture<Void> report(Progress seen, int broker, Report report);
+
+    /** Deletes the hashes and their secret. */
+    CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs);
+}

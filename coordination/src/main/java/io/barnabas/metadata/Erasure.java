@@ -1,0 +1,100 @@
+package io.barnabas.metadata;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A request to erase records, without its keys. Times are in milliseconds since 1970.
+ *
+ * @param principal who has asked for it
+ * @param keys their number
+ * @param endedMs -1 while it is open
+ */
+public record Erasure(
+        Uuid id, String principal, int keys, List<Topic> topics, State state, long createdMs, long endedMs) {
+    /** An end offset that is not fixed yet. */
+    public static final long UNFIXED = -1;
+
+    /** Whether the work goes on. */
+    public enum State {
+        OPEN,
+        /** Every replica has signed. */
+        DONE,
+        /** An operator has ended it without all receipts. */
+        ABANDONED
+    }
+
+    /**
+     * A topic as it was at the time of the request.
+     *
+     * @param id {@link Uuid#ZERO_UUID} if it has none
+     * @param endOffsets for each partition, the committed offset below which records are erased; or {@link #UNFIXED}
+     */
+    public record Topic(String name, Uuid id, List<Long> endOffsets) {}
+
+    /**
+     * What a replica reports.
+     *
+     * @param signedMs when it had read all its files without finding a key; -1 if it has not
+     * @param problem why it fails, as a sentence; else empty
+     */
+    public record Receipt(long signedMs, long removedRecords, long readBytes, String problem) {
+        /** Of a replica that has not begun. */
+        public static final Receipt NONE = new Receipt(-1, 0, 0, "");
+
+        public boolean isSigned() {
+            return signedMs >= 0;
+        }
+    }
+
+    /**
+     * What a broker reports.
+     *
+     * @param revision rises with each change of the receipts
+     * @param confirms the revision of the whole erasure at which the broker saw all receipts, and its own still held; -1 for none
+     */
+    public record Report(SortedMap<TopicPartition, Receipt> receipts, long revision, long confirms) {
+        /** Of a broker that has written nothing. */
+        public static final Report NONE = new Report(Collections.emptySortedMap(), 0, -1);
+    }
+
+    public List<String> topicNames() {
+        return topics.stream().map(Topic::name).toList();
+    }
+
+    /** By partition, in their order. */
+    public SortedMap<TopicPartition, Long> endOffsets() {
+        SortedMap<TopicPartition, Long> all = new TreeMap<>();
+        for (Topic topic : topics) {
+            for (int i = 0; i < topic.endOffsets().size(); i++) {
+                all.put(new TopicPartition(topic.name(), i), topic.endOffsets().get(i));
+            }
+        }
+        return all;
+    }
+
+    /** Fixes further end offsets. One that is fixed never changes. */
+    public Erasure withEndOffsets(Map<TopicPartition, Long> found) {
+        List<Topic> fixed = new ArrayList<>();
+        for (Topic topic : topics) {
+            List<Long> ends = new ArrayList<>(topic.endOffsets());
+            for (int i = 0; i < ends.size(); i++) {
+                if (ends.get(i) == UNFIXED) {
+                    ends.set(i, found.getOrDefault(new TopicPartition(topic.name(), i), UNFIXED));
+                }
+            }
+            fixed.add(new Topic(topic.name(), topic.id(), ends));
+        }
+        return new Erasure(id, principal, keys, fixed, state, createdMs, endedMs);
+    }
+
+    public Erasure ended(State how, long nowMs) {
+        return new Erasure(id, principal, keys, topics, how, createdMs, nowMs);
+    }
+}
