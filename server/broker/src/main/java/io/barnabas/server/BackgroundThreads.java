@@ -22,6 +22,7 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
     private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
     private final ScheduledThreadPoolExecutor balancer = named("balancer");
+    private final ScheduledThreadPoolExecutor logRewriter = named("log-rewriter");
     /** Two, so that one large group or slow expression does not hold up all others. */
     private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
 
@@ -59,6 +60,11 @@ final class BackgroundThreads {
         return logScheduler;
     }
 
+    /** See {@link io.barnabas.storage.log.cleaner.LogRewrites#thread}. */
+    ScheduledExecutorService logRewriter() {
+        return logRewriter;
+    }
+
     /** Lets running tasks finish, drops the others. */
     void stop() {
         List<ScheduledThreadPoolExecutor> all = List.of(
@@ -70,7 +76,8 @@ final class BackgroundThreads {
                 transactionLoader,
                 conversions,
                 assignors,
-                balancer);
+                balancer,
+                logRewriter);
         all.forEach(ScheduledThreadPoolExecutor::shutdown);
         try {
             boolean done = true;

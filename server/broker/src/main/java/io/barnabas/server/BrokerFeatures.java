@@ -20,11 +20,16 @@ import io.barnabas.server.coordinator.share.ShareCoordinator;
 import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
+import io.barnabas.server.encryption.Encryption;
+import io.barnabas.server.erasure.ErasureRequests;
+import io.barnabas.server.erasure.Erasures;
 import io.barnabas.server.feature.ClusterFeatures;
 import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.BalancerHandlers;
+import io.barnabas.server.handler.admin.EncryptionHandlers;
+import io.barnabas.server.handler.admin.ErasureHandlers;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
 import io.barnabas.server.handler.config.ListConfigResourcesHandler;
 import io.barnabas.server.handler.discovery.CoordinatorTopic;
@@ -39,6 +44,7 @@ import io.barnabas.server.handler.transaction.TransactionHandlers;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinksByBroker;
+import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
@@ -131,7 +137,9 @@ public final class BrokerFeatures {
                 createCoordinatorLookup(),
                 createTokens(),
                 createStrayLogs(),
-                createBalancer(endPoints));
+                createBalancer(endPoints),
+                createEncryption(),
+                createErasure(endPoints));
     }
 
     private Feature createClusterFeatures() {
@@ -349,10 +357,7 @@ public final class BrokerFeatures {
     }
 
     private Feature createBalancer(IntFunction<EndPoint> endPoints) {
-        BrokerClient brokers = new BrokerClient(id -> {
-            EndPoint endPoint = endPoints.apply(id);
-            return endPoint == null ? null : ports.links().open(id, endPoint, "balancer");
-        });
+        BrokerClient brokers = brokerClient(endPoints, "balancer");
         Balancer balancer = new Balancer(
                 brokerId,
                 config,
@@ -368,6 +373,36 @@ public final class BrokerFeatures {
                 services -> balancer.start(),
                 NOTHING_TO_LOAD,
                 balancer::close);
+    }
+
+    private Feature createEncryption() {
+        Encryption encryption = ports.logServices().encryption();
+        return new Feature(
+                "the encryption",
+                services -> EncryptionHandlers.of(encryption, services.conversions()),
+                services -> encryption.follow(metadataCache::image),
+                NOTHING_TO_LOAD,
+                () -> {});
+    }
+
+    private Feature createErasure(IntFunction<EndPoint> endPoints) {
+        Erasures erasures = ports.logServices().erasures();
+        return new Feature(
+                "the erasures",
+                services -> ErasureHandlers.of(
+                        new ErasureRequests(erasures, ports.logServices().rewrites()),
+                        services.conversions(),
+                        new Loop(ports.executors().scheduler(), ports.time())),
+                services -> erasures.start(metadataCache, brokerClient(endPoints, "erasure"), ports.coordination()),
+                NOTHING_TO_LOAD,
+                erasures::close);
+    }
+
+    private BrokerClient brokerClient(IntFunction<EndPoint> endPoints, String clientId) {
+        return new BrokerClient(id -> {
+            EndPoint endPoint = endPoints.apply(id);
+            return endPoint == null ? null : ports.links().open(id, endPoint, clientId);
+        });
     }
 
     /** Creates the handlers of all features. Call once. */

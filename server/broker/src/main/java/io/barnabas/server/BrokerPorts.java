@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param coordination its access to the cluster's metadata and controller
  * @param links its connections to other brokers
  * @param logs its disks
+ * @param logServices encrypt and erase what is on them
  * @param executors its threads
  * @param time its clock
  * @param uuids fresh random ids
@@ -32,6 +33,7 @@ public record BrokerPorts(
         ClusterCoordination coordination,
         BrokerLinks links,
         PartitionLogs logs,
+        LogServices logServices,
         BrokerExecutors executors,
         Time time,
         Supplier<Uuid> uuids,

@@ -14,6 +14,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.encryption.MasterKeys;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.SocketServerBindException;
@@ -25,11 +26,16 @@ import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.server.schema.SchemaRegistry;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.BrokerSecurity;
+import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.cleaner.LogCleaner;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +76,7 @@ public final class KafkaServer {
     private volatile boolean endsWithCluster;
     private ClusterCoordination coordination;
     private LogManager logManager;
+    private LogServices logServices;
     /** Null if log.cleaner.enable is false. */
     private LogCleaner cleaner;
 
@@ -169,8 +176,14 @@ public final class KafkaServer {
         identity.remember(brokerId, clusterId, logManager.logDirs());
         logManager.register(monitoring.metrics());
         logManager.setLogDirFailureListener(this::onLogDirFailure);
+        logServices = logServices(brokerId);
+        BrokerCoordination.await(
+                "the open erasures",
+                logServices.erasures().load(),
+                config.zooKeeper().connectionTimeoutMs());
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
+        logServices.encryption().start();
         if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
@@ -178,6 +191,19 @@ public final class KafkaServer {
             cleaner.start();
         }
         return overrides;
+    }
+
+    private LogServices logServices(int brokerId) {
+        SegmentRewriter rewriter =
+                new SegmentRewriter(LogSettings.cleaner(config).maxIoBytesPerSecond(), time);
+        MasterKey master = MasterKeys.of(config);
+        return LogServices.of(
+                brokerId,
+                new LogRewrites(logManager, rewriter, threads.logRewriter(), time),
+                master == null ? Keyring.WITHOUT_MASTER_KEY : new Keyring(master, new SecureRandom(), time),
+                coordination.erasureStore(),
+                threads.scheduler(),
+                monitoring.metrics());
     }
 
     private void serve(int brokerId, String clusterId, TopicOverrides overrides) {
@@ -199,6 +225,7 @@ public final class KafkaServer {
                         coordination,
                         links,
                         new LogManagerLogs(logManager, overrides),
+                        logServices,
                         threads.executors(task -> socketServer.execute(task)),
                         time,
                         Uuid::randomUuid,
@@ -215,6 +242,10 @@ public final class KafkaServer {
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
+        broker.dynamicConfig().addListener(configs -> logServices
+                .rewrites()
+                .rewriter()
+                .updateRate(LogSettings.cleaner(configs.effective()).maxIoBytesPerSecond()));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.connections(socketServer));
         broker.dynamicConfig().addListener(configs -> plugins.reconfigure(configs.effective()));
         listeners.follow(broker.dynamicConfig(), socketServer);
@@ -351,6 +382,11 @@ public final class KafkaServer {
                         new Step("controller connection", () -> ifMade(broker, Broker::stopAsking)),
                         new Step("links to brokers", () -> ifMade(links, NettyBrokerLinks::close)),
                         new Step("plugins", () -> ifMade(plugins, PluginHost::close)),
+                        new Step(
+                                "log rewriter",
+                                () -> ifMade(
+                                        logServices,
+                                        made -> made.rewrites().rewriter().close())),
                         new Step("background threads", threads::stop),
                         new Step("metrics", monitoring::close),
                         new Step("log cleaner", () -> ifMade(cleaner, LogCleaner::close)),

@@ -21,6 +21,7 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.server.balancer.Reports.Preview;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
+import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

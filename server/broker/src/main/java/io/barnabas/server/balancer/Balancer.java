@@ -15,6 +15,7 @@ import io.barnabas.coordination.store.Futures;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;

@@ -2,6 +2,7 @@ package io.barnabas.server.balancer;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.loop.Loop;
 
 /**
  * What a broker gives the balancer, whether it is elected or not.

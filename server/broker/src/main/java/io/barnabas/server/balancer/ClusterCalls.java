@@ -25,6 +25,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
+import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -13,6 +13,7 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.balancer.RunningMove.Phase;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

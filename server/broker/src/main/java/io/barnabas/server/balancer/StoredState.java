@@ -8,6 +8,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.loop.Loop;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -14,6 +14,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicationThrottles;
+import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

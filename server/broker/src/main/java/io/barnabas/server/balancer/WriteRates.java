@@ -2,6 +2,7 @@ package io.barnabas.server.balancer;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.server.link.PartitionOffsets;
+import io.barnabas.server.loop.Loop;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,8 +9,8 @@ import io.barnabas.server.config.DescribedConfig.Synonym;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.BrokerQuotaConfigs;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
-import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
+import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.storage.log.LogConfigKeys;
@@ -88,7 +88,8 @@ public final class BrokerConfigs {
             Consumer<String> onIgnored) {
         Map<String, String> usable = new TreeMap<>(stored);
         usable.keySet().removeIf(name -> {
-            boolean fixed = (BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)) && !isDynamic(name);
+            boolean fixed =
+                    (BrokerConfigDef.DEF.key(name).isPresent() || MasterKeyConfigs.has(name)) && !isDynamic(name);
             if (fixed) {
                 onIgnored.accept("Stored configuration " + name + " is ignored: it cannot change while a broker runs.");
             }
@@ -191,7 +192,8 @@ public final class BrokerConfigs {
      */
     public List<DescribedConfig> describeTopic(Map<String, String> overrides) {
         Map<String, String> defaults = effective.topicConfigDefaults();
-        Stream<ConfigKey<?>> extras = Stream.of(SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)
+        Stream<ConfigKey<?>> extras = Stream.of(
+                        SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)
                 .<ConfigKey<?>>flatMap(def -> def.keys().values().stream())
                 .filter(key -> overrides.containsKey(key.name()) || defaults.containsKey(key.name()));
         return Stream.concat(TopicConfigDef.DEF.keys().values().stream(), extras)

@@ -28,7 +28,8 @@ import java.util.Optional;
  * each call, so a new key needs no restart.
  */
 public final class KeyFile implements MasterKey {
-    private static final String HEADER = """
+    private static final String HEADER =
+            """
             # Master keys of Barnabas. The last one is the newest. Encrypted topics cannot be read without them.
             # Keep a copy, but not with copies of the log directories.
             """;
@@ -177,7 +178,8 @@ public final class KeyFile implements MasterKey {
     private static String name(byte[] key) {
         try {
             return "file:"
-                    + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);
+                    + HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every JDK has SHA-256", e);
         }

@@ -48,7 +48,8 @@ final class VaultTransit implements MasterKey {
     public Wrapped wrap(byte[] key) {
         String name = PREFIX + config.key();
         try {
-            Map<?, ?> data = post("encrypt/" + config.key(), "plaintext", Base64.getEncoder().encodeToString(key));
+            Map<?, ?> data = post(
+                    "encrypt/" + config.key(), "plaintext", Base64.getEncoder().encodeToString(key));
             Matcher ciphertext = field(data, "ciphertext", CIPHERTEXT);
             return new Wrapped(name + ":" + ciphertext.group(1), ciphertext.group());
         } catch (IOException e) {
@@ -65,7 +66,8 @@ final class VaultTransit implements MasterKey {
         }
         try {
             Map<?, ?> data = post("decrypt/" + name.group(1), "ciphertext", wrapped.ciphertext());
-            return Base64.getDecoder().decode(field(data, "plaintext", PLAINTEXT).group());
+            return Base64.getDecoder()
+                    .decode(field(data, "plaintext", PLAINTEXT).group());
         } catch (IOException e) {
             throw unavailable(wrapped.masterKey(), e);
         }
@@ -122,7 +124,8 @@ final class VaultTransit implements MasterKey {
             String check = e instanceof SSLException || e instanceof ConfigException
                     ? VAULT_PREFIX + "ssl.*"
                     : "that it runs, the network, and " + VAULT_URL.name();
-            throw new IOException("Vault at " + config.url() + " cannot be reached (" + e + "). Check " + check + ".", e);
+            throw new IOException(
+                    "Vault at " + config.url() + " cannot be reached (" + e + "). Check " + check + ".", e);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the leaders of partitions for offsets, with one request for a thousand partitions. Thread-safe. */
@@ -32,6 +33,8 @@ public final class PartitionOffsets {
     private static final int MAX_IN_REQUEST = 1_000;
     private static final int MAX_VERSION = 7;
     private static final int CONSUMER = -1;
+    private static final int DEBUGGING_CONSUMER = -2;
+    private static final int ANY_EPOCH = -1;
 
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
@@ -53,7 +56,35 @@ public final class PartitionOffsets {
      * @return offsets; partitions without an answer are missing. It does not fail
      */
     public CompletableFuture<Map<TopicPartition, Long>> ask(Collection<TopicPartition> partitions, long time) {
-        MetadataImage image = metadata.get();
+        return ask(metadata.get(), partitions, CONSUMER, tp -> asked(tp, time, ANY_EPOCH));
+    }
+
+    /**
+     * As {@link #ask}, for the ends of logs. Only a leader that has the epoch of this image answers.
+     *
+     * @param committed whether to ask for the high watermark, or else for the log end offset
+     */
+    public CompletableFuture<Map<TopicPartition, Long>> askEnds(
+            MetadataImage image, Collection<TopicPartition> partitions, boolean committed) {
+        return ask(
+                image,
+                partitions,
+                committed ? CONSUMER : DEBUGGING_CONSUMER,
+                tp -> asked(tp, LATEST, image.partition(tp).leaderEpoch()));
+    }
+
+    private static ListOffsetsPartition asked(TopicPartition tp, long time, int leaderEpoch) {
+        return new ListOffsetsPartition()
+                .setPartitionIndex(tp.partition())
+                .setTimestamp(time)
+                .setCurrentLeaderEpoch(leaderEpoch);
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> ask(
+            MetadataImage image,
+            Collection<TopicPartition> partitions,
+            int replicaId,
+            Function<TopicPartition, ListOffsetsPartition> asked) {
         Map<Integer, List<TopicPartition>> byLeader = new HashMap<>();
         for (TopicPartition tp : partitions) {
             PartitionImage state = image.partition(tp.topic(), tp.partition());
@@ -69,7 +100,7 @@ public final class PartitionOffsets {
                 int to = Math.min(led.size(), from + MAX_IN_REQUEST);
                 answers.add(brokers.send(
                         leader,
-                        request(led.subList(from, to), time),
+                        request(led.subList(from, to), replicaId, asked),
                         MAX_VERSION,
                         (ListOffsetsResponseData response) -> {
                             add(response, offsets);
@@ -81,16 +112,15 @@ public final class PartitionOffsets {
                 .handle((nothing, failure) -> offsets);
     }
 
-    private static ListOffsetsRequestData request(List<TopicPartition> partitions, long time) {
+    private static ListOffsetsRequestData request(
+            List<TopicPartition> partitions, int replicaId, Function<TopicPartition, ListOffsetsPartition> asked) {
         Map<String, ListOffsetsTopic> topics = new LinkedHashMap<>();
         for (TopicPartition tp : partitions) {
             topics.computeIfAbsent(tp.topic(), name -> new ListOffsetsTopic().setName(name))
                     .partitions()
-                    .add(new ListOffsetsPartition()
-                            .setPartitionIndex(tp.partition())
-                            .setTimestamp(time));
+                    .add(asked.apply(tp));
         }
-        return new ListOffsetsRequestData().setReplicaId(CONSUMER).setTopics(new ArrayList<>(topics.values()));
+        return new ListOffsetsRequestData().setReplicaId(replicaId).setTopics(new ArrayList<>(topics.values()));
     }
 
     private static void add(ListOffsetsResponseData response, Map<TopicPartition, Long> offsets) {

@@ -17,6 +17,7 @@ import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.loop.Loop;
 import io.barnabas.server.replica.ManualLoop;
 import java.util.HashMap;
 import java.util.List;

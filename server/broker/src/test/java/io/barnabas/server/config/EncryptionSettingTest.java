@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.log.LogConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,8 +64,10 @@ class EncryptionSettingTest {
     void shouldRefuseTheSettingWhereNotAllBrokersShareIt() {
         List<String> messages = new ArrayList<>(List.of(
                 assertThrows(ConfigException.class, () -> config(KEY + "=true")).getMessage(),
-                assertThrows(ConfigException.class, () -> OfflineBrokerConfig.toStored(ON, false)).getMessage(),
-                assertThrows(ApiException.class, () -> ConfigChanges.replaceBroker(plain, 0, "0", ON)).getMessage()));
+                assertThrows(ConfigException.class, () -> OfflineBrokerConfig.toStored(ON, false))
+                        .getMessage(),
+                assertThrows(ApiException.class, () -> ConfigChanges.replaceBroker(plain, 0, "0", ON))
+                        .getMessage()));
 
         BrokerConfigs stored = plain.withStoredOverrides(ON, OFF, messages::add);
 

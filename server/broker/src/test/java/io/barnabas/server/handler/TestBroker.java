@@ -9,12 +9,15 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.broker.StoreErasureStore;
+import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.BrokerExecutors;
 import io.barnabas.server.BrokerFeatures;
 import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
 import io.barnabas.server.CoreHandlers;
+import io.barnabas.server.LogServices;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.QuotaConfigs;
@@ -44,9 +47,12 @@ import io.barnabas.server.replica.TransactionVerifier;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.token.FakeDelegationTokenStore;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
@@ -195,6 +201,14 @@ public final class TestBroker implements AutoCloseable {
                 coordination(),
                 (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
                 null,
+                LogServices.of(
+                        FakeCluster.BROKER_ID,
+                        new LogRewrites(
+                                logManager, new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM), scheduler, Time.SYSTEM),
+                        Keyring.WITHOUT_MASTER_KEY,
+                        new StoreErasureStore(new InMemoryMetadataServer(Runnable::run, () -> 0).connect()),
+                        scheduler,
+                        new Metrics()),
                 new BrokerExecutors(
                         scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler,
                         scheduler, scheduler),

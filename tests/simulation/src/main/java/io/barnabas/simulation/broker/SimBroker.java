@@ -17,6 +17,7 @@ import io.barnabas.server.Broker;
 import io.barnabas.server.BrokerExecutors;
 import io.barnabas.server.BrokerPlugins;
 import io.barnabas.server.BrokerPorts;
+import io.barnabas.server.LogServices;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
@@ -37,7 +38,10 @@ import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -278,6 +282,7 @@ public final class SimBroker {
                 coordination,
                 links(),
                 logs,
+                logServices(executors),
                 executors,
                 time,
                 this::uuid,
@@ -287,6 +292,17 @@ public final class SimBroker {
                 RequestObserver.NONE,
                 new Metrics(),
                 BrokerPlugins.NONE);
+    }
+
+    private LogServices logServices(BrokerExecutors executors) {
+        SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, time);
+        return LogServices.of(
+                id,
+                new LogRewrites(storage.manager(), rewriter, thread("log-rewriter"), time),
+                Keyring.WITHOUT_MASTER_KEY,
+                coordination.erasureStore(),
+                executors.scheduler(),
+                new Metrics());
     }
 
     private Authorizer authorizer() {

@@ -146,8 +146,8 @@ public final class BarnabasConfigs {
             BALANCER_RESTART_GRACE_MS,
             BALANCER_MIN_BYTES);
 
-    public static final ConfigDef DEF =
-            ConfigDef.of(Stream.concat(KEYS.stream(), MasterKeyConfigs.KEYS.stream()).toList());
+    public static final ConfigDef DEF = ConfigDef.of(
+            Stream.concat(KEYS.stream(), MasterKeyConfigs.KEYS.stream()).toList());
 
     private BarnabasConfigs() {}
 }

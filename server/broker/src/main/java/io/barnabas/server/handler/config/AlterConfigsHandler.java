@@ -47,7 +47,8 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
             resource.configs().forEach(config -> replacement.put(config.name(), config.value()));
             byte type = resource.resourceType();
             String name = resource.resourceName();
-            return new Wanted(type, name, replacement, present -> keepEncryption(present, replace(type, name, replacement)));
+            return new Wanted(
+                    type, name, replacement, present -> keepEncryption(present, replace(type, name, replacement)));
         });
         alteration.alter(context, wanted, request.validateOnly()).thenAccept(outcomes -> {
             AlterConfigsResponseData response = new AlterConfigsResponseData();
@@ -77,7 +78,8 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
     /** A tool that replaces all settings may not know this one. It must not decrypt topics by leaving it out. */
     private static Map<String, String> keepEncryption(Map<String, String> present, Map<String, String> replacement) {
         Map<String, String> kept = new HashMap<>(replacement);
-        if (Boolean.parseBoolean(present.getOrDefault(LogConfigKeys.ENCRYPTION, "").trim())) {
+        if (Boolean.parseBoolean(
+                present.getOrDefault(LogConfigKeys.ENCRYPTION, "").trim())) {
             kept.putIfAbsent(LogConfigKeys.ENCRYPTION, "true");
         }
         return kept;

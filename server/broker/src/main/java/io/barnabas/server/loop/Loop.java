@@ -1,4 +1,4 @@
-package io.barnabas.server.balancer;
+package io.barnabas.server.loop;
 
 import io.barnabas.common.Time;
 import java.util.concurrent.CompletableFuture;
@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The balancer's thread and clock. Its futures complete on that thread, so that their continuations need no locks. */
-final class Loop implements Executor {
+/** The thread and clock of a service. Its futures complete on that thread, so that their continuations need no locks. */
+public final class Loop implements Executor {
     /** The store repeats reads for as long as it has no connection. */
     private static final long TIMEOUT_MS = 15_000;
 
@@ -19,13 +19,13 @@ final class Loop implements Executor {
     private final Time time;
     private volatile boolean closed;
 
-    Loop(ScheduledExecutorService executor, Time time) {
+    public Loop(ScheduledExecutorService executor, Time time) {
         this.executor = executor;
         this.time = time;
     }
 
     /** Monotonic, from any origin. */
-    long nowMs() {
+    public long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
     }
 
@@ -39,8 +39,7 @@ final class Loop implements Executor {
     }
 
     /** Returns null after {@link #close}. */
-    @Nullable
-    ScheduledFuture<?> schedule(Runnable task, long delayMs) {
+    public @Nullable ScheduledFuture<?> schedule(Runnable task, long delayMs) {
         try {
             return executor.schedule(unlessClosed(task), delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -56,19 +55,19 @@ final class Loop implements Executor {
         };
     }
 
-    CompletableFuture<Void> pause(long ms) {
+    public CompletableFuture<Void> pause(long ms) {
         CompletableFuture<Void> over = new CompletableFuture<>();
         schedule(() -> over.complete(null), Math.max(0, ms));
         return over;
     }
 
     /** The result of a future of the store. It fails if that takes too long. */
-    <T> CompletableFuture<T> adopt(CompletableFuture<T> future) {
+    public <T> CompletableFuture<T> adopt(CompletableFuture<T> future) {
         return adopt(future, TIMEOUT_MS, "ZooKeeper");
     }
 
     /** @param source who does not answer if the time passes */
-    <T> CompletableFuture<T> adopt(CompletableFuture<T> future, long timeoutMs, String source) {
+    public <T> CompletableFuture<T> adopt(CompletableFuture<T> future, long timeoutMs, String source) {
         CompletableFuture<T> adopted = new CompletableFuture<>();
         ScheduledFuture<?> limit = schedule(
                 () -> adopted.completeExceptionally(new TimeoutException(source + " does not answer")), timeoutMs);
@@ -88,7 +87,7 @@ final class Loop implements Executor {
     }
 
     /** No further task starts. */
-    void close() {
+    public void close() {
         closed = true;
     }
 }

@@ -1,0 +1,284 @@
+package io.barnabas.server.encryption;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.DescribeEncryptionResponseData;
+import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogUpkeep;
+import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings this broker's logs into the form that their settings ask for, one segment at a time, so that an erasure need not wait long. It
+ * also wraps their keys with the newest master key, and loads the logs that were offline for lack of one.
+ */
+public final class Encryption {
+    private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
+    private static final long CHECK_MS = 500;
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final LogRewrites rewrites;
+    private final LogManager logs;
+    private final LogUpkeep upkeep;
+    private final Keyring ring;
+    /** Logs that had or needed a key, with the settings for which nothing was left to do. */
+    private final Map<UnifiedLog, LogConfig> settled = new ConcurrentHashMap<>();
+
+    private final Map<UnifiedLog, Problem> problems = new ConcurrentHashMap<>();
+    private final Deque<UnifiedLog> queue = new ArrayDeque<>();
+    private volatile @Nullable String masterKeyProblem;
+    private volatile Supplier<MetadataImage> metadata = () -> MetadataImage.EMPTY;
+    private long retriedNs;
+
+    private record Problem(String sentence, long sinceNs) {}
+
+    /** Call before the logs are loaded. */
+    public Encryption(Keyring ring, LogRewrites rewrites, Metrics metrics) {
+        this.rewrites = rewrites;
+        this.logs = rewrites.logs();
+        this.upkeep = logs.upkeep();
+        this.ring = ring;
+        this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
+        upkeep.keys().use(ring);
+        metrics.gauge(name("EncryptedLogs"), () -> logs.allLogs().stream()
+                .filter(log -> log.config().encrypted() && isSettled(log))
+                .count());
+        metrics.gauge(
+                name("UnsettledLogs"),
+                () -> logs.allLogs().stream().filter(log -> !isSettled(log)).count());
+        metrics.gauge(name("PostponedLogs"), () -> upkeep.postponed().size());
+    }
+
+    private static MetricName name(String name) {
+        return MetricName.of("kafka.server", "Encryption", name);
+    }
+
+    /** Call once, when the logs are being loaded. */
+    public void start() {
+        // Without a master key, only logs that wait for an erasure can be postponed.
+        long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);
+        var unused = rewrites.thread()
+                .scheduleWithFixedDelay(
+                        this::check, ring.hasMasterKey() ? 0 : intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Until then, nothing is decrypted. */
+    public void follow(Supplier<MetadataImage> cluster) {
+        metadata = cluster;
+    }
+
+    /**
+     * Looks for the newest master key, with which all keys are then wrapped. It may wait for Vault.
+     *
+     * @return its name
+     * @throws KeyUnavailableException if there is none, or it cannot be used
+     */
+    public String refresh() {
+        try {
+            String newest = ring.refresh();
+            masterKeyProblem = null;
+            return newest;
+        } catch (KeyUnavailableException e) {
+            if (!e.getMessage().equals(masterKeyProblem)) {
+                LOG.warn("The master key cannot be used. {}", e.getMessage());
+            }
+            masterKeyProblem = e.getMessage();
+            throw e;
+        }
+    }
+
+    private void check() {
+        if (rewrites.time().nanoseconds() - retriedNs >= RETRY_NS) {
+            retry();
+            retriedNs = rewrites.time().nanoseconds();
+        }
+        if (ring.hasMasterKey()) {
+            Predicate<UnifiedLog> isGone =
+                    log -> logs.getLog(log.topicPartition()).orElse(null) != log;
+            settled.keySet().removeIf(isGone);
+            problems.keySet().removeIf(isGone);
+            // First all keys, so that no new record waits for the old ones of other logs.
+            List<UnifiedLog> due = logs.allLogs().stream()
+                    .filter(log -> !isSettled(log) && !isPaused(log) && !isOrphan(log))
+                    .sorted(Comparator.comparing(UnifiedLog::topicPartition))
+                    .filter(log -> attempt(log, log.encryption()::updateKey))
+                    .toList();
+            if (queue.isEmpty() && queue.addAll(due)) {
+                rewrites.execute(this::step);
+            }
+        }
+        unmark();
+    }
+
+    private void retry() {
+        try {
+            if (ring.hasMasterKey()
+                    && (ring.newest().isEmpty()
+                            || masterKeyProblem != null
+                            || upkeep.keys().hasRefusals())) {
+                refresh();
+            }
+        } catch (KeyUnavailableException e) {
+            LOG.debug("The master key is tried again", e);
+        }
+        upkeep.retry(masterKeyProblem == null && ring.hasMasterKey());
+    }
+
+    private void unmark() {
+        try {
+            if (upkeep.keys().isMarked()
+                    && !upkeep.encryptsByDefault()
+                    && logs.allLogs().stream().allMatch(this::isPlain)) {
+                upkeep.unmarkIfUnused();
+            }
+        } catch (IOException e) {
+            LOG.debug("The log directories stay marked for now", e);
+        }
+    }
+
+    private boolean isPlain(UnifiedLog log) {
+        return !log.config().encrypted() && log.encryption().masterKey().isEmpty();
+    }
+
+    /** A topic that was deleted while this broker was away has no settings any more. That is no request to decrypt its log. */
+    private boolean isOrphan(UnifiedLog log) {
+        TopicImage topic = metadata.get().topic(log.topicPartition().topic());
+        return !log.config().encrypted()
+                && (topic == null
+                        || (!topic.topicId().equals(Uuid.ZERO_UUID)
+                                && !log.topicId().orElse(topic.topicId()).equals(topic.topicId())));
+    }
+
+    private boolean isPaused(UnifiedLog log) {
+        Problem problem = problems.get(log);
+        return problem != null && rewrites.time().nanoseconds() - problem.sinceNs() < RETRY_NS;
+    }
+
+    private void step() {
+        UnifiedLog log = queue.remove();
+        attempt(log, () -> {
+            LogConfig config = log.config();
+            if (isOrphan(log)) {
+                return;
+            }
+            if (rewrites.rewriter().recode(log)) {
+                queue.add(log);
+            } else {
+                settled.put(log, config);
+                problems.remove(log);
+            }
+        });
+        if (!queue.isEmpty()) {
+            rewrites.execute(this::step);
+        }
+    }
+
+    private boolean attempt(UnifiedLog log, PlatformFiles.Change work) {
+        try {
+            work.run();
+            return true;
+        } catch (ReplacementAbortedException e) {
+            LOG.debug("The encryption of {} continues later", log.topicPartition(), e);
+        } catch (IOException | RuntimeException e) {
+            String sentence = e instanceof KeyUnavailableException ? e.getMessage() : e.toString();
+            Problem before =
+                    problems.put(log, new Problem(sentence, rewrites.time().nanoseconds()));
+            if ((before == null || !before.sentence().equals(sentence))
+                    && logs.getLog(log.topicPartition()).isPresent()) {
+                LOG.warn("The encryption of {} cannot follow its settings yet: {}", log.topicPartition(), sentence);
+            }
+        }
+        return false;
+    }
+
+    /** A log that has never had a key, or has given it up, has no encrypted segment. */
+    private boolean isSettled(UnifiedLog log) {
+        LogConfig config = log.config();
+        String masterKey = log.encryption().masterKey();
+        if (!config.encrypted()) {
+            return masterKey.isEmpty() && !problems.containsKey(log);
+        }
+        return settled.get(log) == config
+                && (masterKey.equals(ring.newest()) || ring.newest().isEmpty());
+    }
+
+    /** @param wanted selects topics by their names */
+    public DescribeEncryptionResponseData describe(Predicate<String> wanted) {
+        SortedMap<TopicPartition, EncryptedReplica> replicas = new TreeMap<>();
+        upkeep.postponed()
+                .forEach((partition, reason) -> replicas.put(
+                        partition,
+                        new EncryptedReplica()
+                                .setWanted(upkeep.config(partition.topic()).encrypted())
+                                .setOffline(true)
+                                .setMasterKey(upkeep.masterKeyOfPostponed(partition))
+                                .setProblem(reason)));
+        logs.allLogs().stream()
+                .filter(log -> wanted.test(log.topicPartition().topic()))
+                .forEach(log -> replicas.put(log.topicPartition(), describe(log)));
+        replicas.keySet().removeIf(partition -> !wanted.test(partition.topic()));
+        replicas.forEach(
+                (partition, replica) -> replica.setTopic(partition.topic()).setPartition(partition.partition()));
+        return new DescribeEncryptionResponseData()
+                .setMasterKey(ring.newest())
+                .setMasterKeyProblem(ring.hasMasterKey() ? masterKeyProblem : Keyring.NO_MASTER_KEY)
+                .setEncryptsByDefault(upkeep.encryptsByDefault())
+                .setMarked(upkeep.keys().isMarked())
+                .setReplicas(List.copyOf(replicas.values()));
+    }
+
+    private EncryptedReplica describe(UnifiedLog log) {
+        boolean done = isSettled(log);
+        List<LogSegment> segments = log.logSegments();
+        return new EncryptedReplica()
+                .setWanted(log.config().encrypted())
+                .setEncryptedBytes(segments.stream()
+                        .filter(LogSegment::isEncrypted)
+                        .mapToLong(LogSegment::size)
+                        .sum())
+                .setPlainBytes(segments.stream()
+                        .filter(each -> !each.isEncrypted())
+                        .mapToLong(LogSegment::size)
+                        .sum())
+                .setMasterKey(log.encryption().masterKey())
+                .setSettled(done)
+                .setProblem(done ? null : problem(log));
+    }
+
+    private @Nullable String problem(UnifiedLog log) {
+        Problem problem = problems.get(log);
+        if (!ring.hasMasterKey()) {
+            return Keyring.NO_MASTER_KEY;
+        }
+        if (isOrphan(log) && !metadata.get().brokers().isEmpty()) {
+            return "Its topic does not exist any more. Stop the broker and delete " + log.directory() + ".";
+        }
+        return problem == null ? null : problem.sentence();
+    }
+}

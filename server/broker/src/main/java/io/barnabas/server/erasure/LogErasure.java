@@ -1,0 +1,123 @@
+package io.barnabas.server.erasure;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.log.ReplacementAbortedException;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One erasure in this broker's log of one partition. One thread at a time erases, and any thread may ask. */
+final class LogErasure {
+    private static final Logger LOG = LoggerFactory.getLogger(LogErasure.class);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_PROBLEM_CHARS = 300;
+
+    private final AtomicLong removed;
+    private volatile @Nullable Proof proof;
+    private volatile String problem = "";
+    private volatile long failedNs;
+
+    /**
+     * A log in which no key was found.
+     *
+     * @param truncations see {@link UnifiedLog#committedTruncations}
+     * @param highWatermark before the log was read. Records above it may have been replaced or added since
+     * @param blockedAtEnd the log end offset if the last record had to stay; else -1
+     */
+    private record Proof(
+            UnifiedLog log, int truncations, long highWatermark, long readBytes, long signedMs, long blockedAtEnd) {}
+
+    /** @param removedBefore by earlier runs of this broker */
+    LogErasure(long removedBefore) {
+        this.removed = new AtomicLong(removedBefore);
+    }
+
+    /** @param endOffset records from here on stay */
+    void erase(
+            Uuid id,
+            UnifiedLog log,
+            KeyHashes keys,
+            long endOffset,
+            SegmentRewriter rewriter,
+            BooleanSupplier cancelled,
+            Time time)
+            throws IOException {
+        int truncations = log.committedTruncations();
+        long highWatermark = log.highWatermark();
+        long logEnd = log.logEndOffset();
+        try {
+            SegmentRewriter.Erased erased = rewriter.erase(log, keys, endOffset, cancelled, removed::addAndGet);
+            proof = new Proof(
+                    log,
+                    truncations,
+                    highWatermark,
+                    erased.readBytes(),
+                    time.milliseconds(),
+                    erased.movesEnd() ? logEnd : -1);
+            problem = "";
+            LOG.info("Erasure {} has removed {} records from {}", id, removed.get(), log.directory());
+        } catch (ReplacementAbortedException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            String text = e.getMessage() == null ? e.toString() : e.getMessage();
+            text = text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS));
+            if (!text.equals(problem)) {
+                LOG.warn("Erasure {} has failed in {}, and is tried again", id, log.directory(), e);
+            }
+            failedNs = time.nanoseconds();
+            problem = text;
+            throw e;
+        }
+    }
+
+    /**
+     * Whether the log has to be read now.
+     *
+     * @param committed the offset that its high watermark must have reached; 0 for a log that is no replica, and never gets further
+     */
+    boolean isDue(UnifiedLog log, long committed, Time time) {
+        Proof held = proofOf(log, committed);
+        return (held == null || (held.blockedAtEnd() >= 0 && held.blockedAtEnd() != log.logEndOffset()))
+                && log.highWatermark() >= committed
+                && (problem.isEmpty() || time.nanoseconds() - failedNs >= RETRY_NS);
+    }
+
+    boolean isProven(UnifiedLog log, long committed) {
+        Proof held = proofOf(log, committed);
+        return held != null && held.blockedAtEnd() < 0;
+    }
+
+    private @Nullable Proof proofOf(UnifiedLog log, long committed) {
+        Proof held = proof;
+        return held != null
+                        && held.log() == log
+                        && held.truncations() == log.committedTruncations()
+                        && held.highWatermark() >= committed
+                ? held
+                : null;
+    }
+
+    Receipt receipt(UnifiedLog log, long endOffset) {
+        Proof held = proofOf(log, endOffset);
+        if (held == null) {
+            return unsigned(problem);
+        }
+        return held.blockedAtEnd() < 0
+                ? new Receipt(held.signedMs(), removed.get(), held.readBytes(), "")
+                : unsigned(
+                        "The last record of the log has an old format. It can be erased when another record follows it.");
+    }
+
+    Receipt unsigned(String why) {
+        return new Receipt(-1, removed.get(), 0, why.substring(0, Math.min(why.length(), MAX_PROBLEM_CHARS)));
+    }
+}
