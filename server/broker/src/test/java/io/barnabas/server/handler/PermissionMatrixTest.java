@@ -8,11 +8,13 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.ListGroupsRequestData;
 import io.barnabas.common.message.ListGroupsResponseData;
 import io.barnabas.common.message.ListTransactionsRequestData;
 import io.barnabas.common.message.ListTransactionsResponseData;
+import io.barnabas.common.message.PreviewErasureRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -152,12 +154,43 @@ class PermissionMatrixTest {
         "ALTER_BALANCER, cluster_Alter, NOT_CONTROLLER"
     })
     void shouldGuardTheBalancer(ApiKeys api, String client, Errors expected) {
-        FakeContext context = new FakeContext(api, 0)
-                .authorizedBy(new NamedClient(client))
-                .handledBy(broker.handlers.forId(api.id), ApiMessages.newRequest(api))
-                .awaited();
+        FakeContext context = askAs(client, api, ApiMessages.newRequest(api));
 
         assertEquals(expected, ((ApiException) context.failure).error());
+    }
+
+    /** This broker has no master key, and the hashes are empty. So those errors show that a request was allowed. */
+    @ParameterizedTest
+    @CsvSource({
+        "DESCRIBE_ENCRYPTION, topic_All, CLUSTER_AUTHORIZATION_FAILED",
+        "DESCRIBE_ENCRYPTION, cluster_Describe, NONE",
+        "REWRAP_KEYS, cluster_Describe, CLUSTER_AUTHORIZATION_FAILED",
+        "REWRAP_KEYS, cluster_Alter, INVALID_CONFIG",
+        "PREVIEW_ERASURE, topic_Describe, TOPIC_AUTHORIZATION_FAILED",
+        "PREVIEW_ERASURE, topic_Read, INVALID_REQUEST",
+        "PREVIEW_ERASURE, topic_Delete, INVALID_REQUEST",
+        "ERASE_RECORDS, topic_Read, TOPIC_AUTHORIZATION_FAILED",
+        "ERASE_RECORDS, cluster_All, TOPIC_AUTHORIZATION_FAILED",
+        "ERASE_RECORDS, topic_Delete, INVALID_REQUEST"
+    })
+    void shouldGuardEncryptionAndErasure(ApiKeys api, String client, Errors expected) {
+        ApiMessage request =
+                switch (api) {
+                    case PREVIEW_ERASURE -> new PreviewErasureRequestData().setTopic("t");
+                    case ERASE_RECORDS -> new EraseRecordsRequestData().setTopics(List.of("t"));
+                    default -> ApiMessages.newRequest(api);
+                };
+
+        FakeContext context = askAs(client, api, request);
+
+        assertEquals(expected, context.failure == null ? Errors.NONE : ((ApiException) context.failure).error());
+    }
+
+    private static FakeContext askAs(String client, ApiKeys api, ApiMessage request) {
+        return new FakeContext(api, 0)
+                .authorizedBy(new NamedClient(client))
+                .handledBy(broker.handlers.forId(api.id), request)
+                .awaited();
     }
 
     @ParameterizedTest

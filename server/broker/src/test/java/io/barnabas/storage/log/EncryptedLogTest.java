@@ -1,0 +1,204 @@
+package io.barnabas.storage.log;
+
+import static io.barnabas.storage.log.RewrittenLogs.TP;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EncryptedLogTest {
+    private RewrittenLogs logs;
+
+    @BeforeEach
+    void start(@TempDir Path root) throws IOException {
+        logs = new RewrittenLogs(root);
+        logs.encrypt(true);
+        logs.start();
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    private boolean isMarked() throws IOException {
+        return Files.readString(logs.root.resolve("meta.properties")).contains("version=100");
+    }
+
+    @Test
+    void shouldBeginANewSegmentWheneverAPositionMayHaveBeenUsed() throws IOException {
+        logs.append(2, "a");
+        logs.kill().start().append(2, "b");
+        logs.log().truncateTo(3);
+        logs.append(1, "c");
+        logs.close();
+        logs.start().append(1, "d");
+        Map<Path, String> before = RewrittenLogs.files(logs.log().directory());
+        Path active = logs.log().logSegments().get(3).logFile();
+        logs.log().truncateTo(4);
+        logs.append(1, "d");
+
+        assertEquals(List.of("0:a", "1:a", "2:b", "3:c", "4:d"), logs.records());
+        assertEquals(
+                List.of(0L, 2L, 3L, 4L),
+                logs.log().logSegments().stream().map(LogSegment::baseOffset).toList());
+        // The same plaintext at the same position.
+        assertNotEquals(
+                before.get(active).substring(SegmentKey.HEADER_BYTES),
+                RewrittenLogs.files(logs.root).get(active).substring(SegmentKey.HEADER_BYTES));
+        assertFalse(logs.isOnDisk("MARK"));
+        assertTrue(isMarked());
+    }
+
+    @Test
+    void shouldKeepALogOfflineAndUnchangedUntilItsKeyIsBack() throws IOException {
+        logs.append(30, "a");
+        Path directory = logs.log().directory();
+        Files.writeString(directory.resolve("00000000000000000000.log.cleaned"), "left over");
+        logs.kill();
+        Map<Path, String> before = RewrittenLogs.files(directory);
+        logs.master.available = false;
+
+        logs.start();
+
+        assertEquals(
+                Errors.KAFKA_STORAGE_ERROR,
+                assertThrows(ApiException.class, logs::log).error());
+        assertEquals(Map.of(TP, "test:1 is away."), logs.manager.upkeep().postponed());
+        assertEquals(before, RewrittenLogs.files(directory));
+        logs.master.available = true;
+        logs.manager.upkeep().retry(true);
+        assertEquals(30, logs.records().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotTakeALostKeyFileForDamage(boolean marked) throws IOException {
+        logs.append(3, "a");
+        Path segment = logs.log().logSegments().get(0).logFile();
+        logs.kill();
+        Files.delete(segment.resolveSibling(TopicKeyFile.NAME));
+        new BrokerMetadataCheckpoint(logs.root).mark(marked);
+        logs.settings.remove(LogConfigKeys.ENCRYPTION);
+        byte[] before = Files.readAllBytes(segment);
+
+        logs.start();
+        logs.manager.upkeep().unmarkIfUnused();
+
+        assertTrue(logs.manager.upkeep().postponed().get(TP).endsWith("encryption.key is missing."));
+        assertArrayEquals(before, Files.readAllBytes(segment));
+        assertEquals(marked, isMarked());
+    }
+
+    @Test
+    void shouldDeleteALogWithoutItsKey() throws IOException {
+        logs.append(1, "a");
+        logs.master.available = false;
+        logs.kill().start();
+
+        logs.manager.asyncDelete(TP);
+
+        logs.master.available = true;
+        assertEquals(List.of(), logs.records());
+    }
+
+    @Test
+    void shouldNeedTheMasterKeyOnlyForANewTopic() throws IOException {
+        logs.append(1, "a");
+        logs.master.available = false;
+
+        logs.append(30, "a");
+        logs.manager.getOrCreateLog(new TopicPartition(TP.topic(), 1), Optional.empty());
+
+        assertThrows(
+                ApiException.class, () -> logs.manager.getOrCreateLog(new TopicPartition("new", 0), Optional.empty()));
+        assertFalse(Files.exists(logs.root.resolve("new-0")));
+        assertTrue(logs.manager.upkeep().keys().hasRefusals());
+    }
+
+    @Test
+    void shouldRotateWithoutRewritingSegments() throws IOException {
+        logs.append(30, "a");
+        Map<Path, String> before = RewrittenLogs.files(logs.log().directory());
+        logs.master.rotate();
+
+        logs.recode();
+
+        Map<Path, String> changed = RewrittenLogs.files(logs.log().directory());
+        changed.entrySet().removeAll(before.entrySet());
+        assertEquals(Set.of(logs.log().directory().resolve(TopicKeyFile.NAME)), changed.keySet());
+        assertEquals("test:2", logs.kill().start().log().encryption().masterKey());
+        assertEquals(30, logs.records().size());
+    }
+
+    @Test
+    void shouldRewriteInBothDirections() throws IOException {
+        logs.append(30, "a");
+        logs.log().truncateTo(logs.log().logSegments().get(2).baseOffset());
+        List<String> records = logs.records();
+
+        logs.encrypt(false);
+        logs.recode();
+        logs.manager.upkeep().unmarkIfUnused();
+
+        assertFalse(isMarked());
+        assertFalse(logs.isOnDisk("BARNAB") || logs.isOnDisk("test:1"));
+        assertEquals(records, logs.kill().start().records());
+        assertTrue(logs.isOnDisk("MARK"));
+
+        logs.encrypt(true);
+        logs.recode();
+
+        assertFalse(logs.isOnDisk("MARK"));
+        assertEquals(records, logs.kill().start().records());
+    }
+
+    @Test
+    void shouldCompleteAnInterruptedSwap() throws IOException {
+        logs.append(30, "a");
+        List<LogSegment> group = logs.log().logSegments().subList(0, 2);
+        try (SegmentReplacement replacement = logs.log().replacements().begin()) {
+            LogSegment merged = replacement.create(0);
+            for (LogSegment segment : group) {
+                merged.append(List.of(segment.records().toMemory()));
+            }
+            merged.onBecomeInactiveSegment();
+            for (Path file : List.of(
+                    merged.logFile(),
+                    merged.offsetIndex().file(),
+                    merged.timeIndex().file())) {
+                Files.copy(
+                        file, file.resolveSibling(file.getFileName().toString().replace(".cleaned", ".swap")));
+            }
+        }
+        int segments = logs.log().numberOfSegments();
+
+        logs.kill().start();
+
+        assertEquals(segments - 1, logs.log().numberOfSegments());
+        assertEquals(30, logs.records().size());
+    }
+}

@@ -1,0 +1,224 @@
+package io.barnabas.storage.log;
+
+import static io.barnabas.storage.log.RewrittenLogs.TP;
+import static io.barnabas.storage.log.RewrittenLogs.batch;
+import static io.barnabas.storage.log.RewrittenLogs.with;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.Header;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.common.record.LegacyBatchBuilder;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.TimestampType;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.validation.AppendOrigin;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ErasedLogTest {
+    private static final KeyHashes ALICE =
+            KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1)));
+
+    private RewrittenLogs logs;
+    private long removed;
+
+    @BeforeEach
+    void start(@TempDir Path root) throws IOException {
+        logs = new RewrittenLogs(root).start();
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    private SegmentRewriter.Erased erase(UnifiedLog log, long end) throws IOException {
+        return logs.rewriter.erase(log, ALICE, end, () -> false, count -> removed += count);
+    }
+
+    private SegmentRewriter.Erased erase() throws IOException {
+        return erase(logs.log(), logs.log().logEndOffset());
+    }
+
+    private static RecordBatchBuilder transactional(long producerId, int sequence) {
+        return new RecordBatchBuilder(Compression.NONE)
+                .producerState(producerId, (short) 0, sequence)
+                .transactional(true);
+    }
+
+    private void abort(long producerId) {
+        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
+                0, 1_000, producerId, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));
+        logs.log().appendAsLeader(marker, 0, new AppendContext(AppendOrigin.COORDINATOR));
+        logs.log().updateHighWatermark(logs.log().logEndOffset());
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void shouldRemoveOnlyThatKeyBelowTheEnd(CompressionType codec) throws IOException {
+        logs.append(batch(Compression.of(codec), "alice", "bob", null, "alice"));
+        logs.append(batch(Compression.of(codec), "alice"));
+        logs.append(new RecordBatchBuilder(Compression.of(codec)).append(1_000, "bob".getBytes(ISO_8859_1), null));
+        logs.append(batch(Compression.of(codec), "alice", "alice"));
+
+        erase(logs.log(), 7);
+
+        assertEquals(List.of("1:bob", "2:null", "5:bob", "7:alice"), logs.records());
+        assertEquals(4, logs.batches(FetchIsolation.LOG_END).size());
+        assertEquals(4, removed);
+        assertEquals(logs.records(), logs.kill().start().records());
+    }
+
+    @Test
+    void shouldLeaveNoFileWithTheKey() throws IOException {
+        logs.append(40, "alice", "bob");
+        logs.log().maybeIncrementLogStartOffset(15);
+        logs.log().deleteOldSegments();
+        Path directory = logs.log().directory();
+        for (String mark : List.of("delete", "future", "stray")) {
+            Path copy = Files.createDirectory(logs.root.resolve("orders-0.abc-" + mark));
+            for (Path file : RewrittenLogs.files(directory).keySet()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+
+        SegmentRewriter.Erased erased = erase();
+        logs.manager.upkeep().sweep(TP.topic(), stray -> erase(stray, Long.MAX_VALUE));
+
+        assertFalse(logs.isOnDisk("alice"));
+        assertEquals(logs.log().size(), erased.readBytes());
+        assertTrue(RewrittenLogs.files(logs.root.resolve("orders-0.abc-stray"))
+                .toString()
+                .contains("bob"));
+    }
+
+    @Test
+    void shouldKeepTransactionsAndSequenceNumbers() throws IOException {
+        logs.append(with(transactional(1, 0), "alice", "aborted"));
+        abort(1);
+        logs.append(1, "alice", "stable");
+        logs.append(with(transactional(2, 0), "alice"));
+        logs.append(with(transactional(2, 1), "open"));
+        logs.append(1, "late");
+        // A reader has looked up where the open transaction begins in the file.
+        assertEquals(3, logs.batches(FetchIsolation.TXN_COMMITTED).size());
+
+        erase();
+
+        assertEquals(3, logs.batches(FetchIsolation.TXN_COMMITTED).size());
+        logs.kill();
+        for (Path snapshot : RewrittenLogs.files(logs.root).keySet()) {
+            if (snapshot.toString().endsWith(".snapshot")) {
+                Files.delete(snapshot);
+            }
+        }
+        logs.start().log().updateHighWatermark(8);
+        assertEquals(List.of("1:aborted", "2:marker", "4:stable", "6:open", "7:late"), logs.records());
+        assertEquals(5, logs.log().lastStableOffset());
+        assertTrue(logs.log()
+                .appendAsLeader(with(transactional(2, 0), "alice").build(), 0, AppendContext.CLIENT)
+                .duplicate());
+    }
+
+    @Test
+    void shouldKeepTheIndexOfAbortedTransactions() throws IOException {
+        logs.append(with(transactional(1, 0), "alice", "aborted"));
+        abort(1);
+
+        erase();
+
+        assertEquals(1, logs.log().abortedTransactions(0, 3).size());
+    }
+
+    @Test
+    void shouldNotMoveTheEndOfALogInAnOldFormat() throws IOException {
+        for (int offset = 0; offset < 2; offset++) {
+            Record record = new Record(
+                    offset,
+                    1_000,
+                    ByteBuffer.wrap("alice".getBytes(ISO_8859_1)),
+                    ByteBuffer.allocate(1),
+                    new Header[0]);
+            logs.log()
+                    .appendAsFollower(new LegacyBatchBuilder((byte) 1, Compression.NONE, TimestampType.CREATE_TIME)
+                            .append(record)
+                            .build());
+        }
+        assertTrue(SegmentRewriter.inspect(logs.log(), ALICE, 0, 1_000).found().movesEnd());
+
+        assertTrue(erase().movesEnd());
+        assertEquals(List.of("1:alice"), logs.records());
+
+        logs.append(1, "bob");
+        assertFalse(erase().movesEnd());
+        assertEquals(List.of("2:bob"), logs.kill().start().records());
+    }
+
+    @Test
+    void shouldCountInParts() throws IOException {
+        logs.append(40, "alice", "bob");
+        long found = 0;
+        int parts = 0;
+
+        for (long from = 0; from >= 0; parts++) {
+            SegmentRewriter.Inspected part = SegmentRewriter.inspect(logs.log(), ALICE, from, 1_500);
+            found += part.found().matches();
+            from = part.nextOffset();
+        }
+
+        assertEquals(40, found);
+        assertTrue(parts > 3);
+    }
+
+    @Test
+    void shouldServeALogOnlyAfterItsWorkAtTheStart() throws IOException {
+        logs.append(3, "alice", "bob");
+        logs.close();
+        AtomicBoolean fails = new AtomicBoolean(true);
+        logs.hook = new LoadHook() {
+            @Override
+            public boolean hasWork(TopicPartition partition) {
+                return true;
+            }
+
+            @Override
+            public void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
+                assertEquals(Optional.empty(), logs.manager.getLog(TP));
+                erase(log, fails.get() ? 2 : 6);
+                if (fails.get()) {
+                    throw new IOException("full");
+                }
+            }
+        };
+
+        assertThrows(ApiException.class, logs.start()::log);
+        fails.set(false);
+        logs.manager.upkeep().retry(false);
+
+        assertEquals(List.of("1:bob", "3:bob", "5:bob"), logs.records());
+    }
+}

@@ -1,0 +1,159 @@
+package io.barnabas.storage.log;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.encryption.FakeMasterKey;
+import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A log manager with a master key and a rewriter, on one log directory. Every value has its key and the word MARK in it. */
+final class RewrittenLogs implements AutoCloseable {
+    static final TopicPartition TP = new TopicPartition("orders", 0);
+
+    final Path root;
+    final FakeMasterKey master = new FakeMasterKey();
+    final SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM);
+    final Map<String, String> settings =
+            new HashMap<>(Map.of("segment.bytes", "1000", "index.interval.bytes", "100", "retention.ms", "-1"));
+    LoadHook hook = LoadHook.NONE;
+    LogManager manager;
+
+    RewrittenLogs(Path root) {
+        this.root = root;
+    }
+
+    RewrittenLogs start() throws IOException {
+        manager = new LogManager(
+                LogManagerSettings.defaults(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+        manager.upkeep().keys().use(new Keyring(master, new Random(), Time.SYSTEM));
+        manager.upkeep().beforeServing(hook);
+        manager.startup(topic -> settings);
+        return this;
+    }
+
+    /** Closes the files as they are. */
+    RewrittenLogs kill() throws IOException {
+        manager.allLogs().forEach(UnifiedLog::closeHandlers);
+        for (LogDir dir : manager.logDirs()) {
+            dir.close();
+        }
+        return this;
+    }
+
+    UnifiedLog log() {
+        return manager.getOrCreateLog(TP, Optional.empty());
+    }
+
+    void encrypt(boolean on) {
+        settings.put(LogConfigKeys.ENCRYPTION, Boolean.toString(on));
+        if (manager != null) {
+            manager.updateTopicConfig(TP.topic(), settings);
+        }
+    }
+
+    void recode() throws IOException {
+        manager.upkeep().keys().ring().refresh();
+        while (rewriter.recode(log())) {
+            // One segment each time.
+        }
+    }
+
+    static RecordBatchBuilder batch(Compression compression, String... keys) {
+        return with(new RecordBatchBuilder(compression), keys);
+    }
+
+    static RecordBatchBuilder with(RecordBatchBuilder builder, String... keys) {
+        for (String key : keys) {
+            builder.append(
+                    1_000,
+                    key == null ? null : key.getBytes(ISO_8859_1),
+                    ("MARK " + key).repeat(5).getBytes(ISO_8859_1));
+        }
+        return builder;
+    }
+
+    void append(RecordBatchBuilder builder) {
+        log().appendAsLeader(builder.build(), 0, AppendContext.CLIENT);
+        log().updateHighWatermark(log().logEndOffset());
+    }
+
+    void append(int batches, String... keys) {
+        for (int i = 0; i < batches; i++) {
+            append(batch(Compression.NONE, keys));
+        }
+    }
+
+    /** The batches that a reader gets. */
+    List<RecordBatch> batches(FetchIsolation isolation) throws IOException {
+        List<RecordBatch> batches = new ArrayList<>();
+        for (long next = log().logStartOffset(), before = -1; next > before; ) {
+            before = next;
+            for (RecordBatch batch : LogFixture.memory(log().read(next, 100_000, isolation, true))
+                    .batches()) {
+                batches.add(new RecordBatch(
+                        ByteBuffer.allocate(batch.sizeInBytes())
+                                .put(batch.buffer())
+                                .flip(),
+                        0));
+                next = batch.nextOffset();
+            }
+        }
+        return batches;
+    }
+
+    /** As OFFSET:KEY. */
+    List<String> records() throws IOException {
+        List<String> records = new ArrayList<>();
+        for (RecordBatch batch : batches(FetchIsolation.LOG_END)) {
+            for (Record record : batch) {
+                records.add(record.offset() + ":"
+                        + (batch.isControlBatch()
+                                ? "marker"
+                                : record.hasKey() ? ISO_8859_1.decode(record.key()) : null));
+            }
+        }
+        return records;
+    }
+
+    /** The content of all files below a directory. */
+    static Map<Path, String> files(Path directory) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            // Active indexes are sparse files of 10 MB.
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    files.put(file, new String(in.readNBytes(100_000), ISO_8859_1));
+                }
+            }
+        }
+        return files;
+    }
+
+    boolean isOnDisk(String text) throws IOException {
+        return files(root).values().stream().anyMatch(content -> content.contains(text));
+    }
+
+    @Override
+    public void close() {
+        manager.close();
+    }
+}
