@@ -140,7 +140,8 @@ class ConfigDefContractTest {
         for (ConfigKey<?> key : BarnabasConfigs.DEF.keys().values()) {
             assertTrue(key.name().startsWith("barnabas."), key.name());
             assertTrue(!ApacheConfigs.BROKER.names().contains(key.name()), key.name());
-            settings.put(key.name(), key.type().format(key.defaultValue()));
+            settings.put(
+                    key.name(), key.defaultValue() == null ? "" : key.type().format(key.defaultValue()));
         }
         assertEquals("localhost:2181", ApacheConfigs.config(settings).zkConnect());
         assertEquals(List.of(), KafkaConfig.of(settings).warnings());
