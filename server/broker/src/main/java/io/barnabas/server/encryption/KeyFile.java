@@ -7,6 +7,8 @@ import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +53,8 @@ public final class KeyFile implements MasterKey {
     public static String create(Path file) throws IOException {
         createPrivate(file);
         String name;
-        try {
-            name = writeWithNewKey(file, HEADER);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            name = writeWithNewKey(channel, HEADER);
         } catch (IOException e) {
             Files.deleteIfExists(file);
             throw e;
@@ -79,8 +81,10 @@ public final class KeyFile implements MasterKey {
         }
         String name;
         try {
-            copyAccess(target, copy);
-            name = writeWithNewKey(copy, SecretFile.read(target).stripTrailing() + "\n");
+            try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+                copyAccess(target, copy);
+                name = writeWithNewKey(channel, SecretFile.read(target).stripTrailing() + "\n");
+            }
             PlatformFiles.rename(copy, target);
         } catch (IOException e) {
             Files.deleteIfExists(copy);
@@ -109,11 +113,12 @@ public final class KeyFile implements MasterKey {
         }
     }
 
-    private static String writeWithNewKey(Path file, String before) throws IOException {
+    private static String writeWithNewKey(FileChannel file, String before) throws IOException {
         byte[] key = KeyWrap.newKey(RANDOM);
         String name = name(key);
         String content = before + "# " + name + "\n" + Base64.getEncoder().encodeToString(key) + "\n";
-        Files.writeString(file, content, ISO_8859_1, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Channels.newOutputStream(file).write(content.getBytes(ISO_8859_1));
+        file.force(true);
         return name;
     }
 
