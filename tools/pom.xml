@@ -24,7 +24,7 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-coordination</artifactId>
     </dependency>
-    <!-- kafka-configs.sh and kafka-doctor.sh check settings of brokers that do not run. -->
+    <!-- kafka-configs.sh and kafka-doctor.sh check settings of brokers that do not run. kafka-dump-log.sh decrypts segments. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-broker</artifactId>

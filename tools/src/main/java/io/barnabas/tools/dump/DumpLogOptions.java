@@ -2,6 +2,7 @@ package io.barnabas.tools.dump;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-dump-log.sh}. */
@@ -71,6 +72,16 @@ final class DumpLogOptions {
                     "The most bytes to read for the batch that an index entry points to. Default: ${DEFAULT-VALUE}.")
     int maxMessageSize = 5 * 1024 * 1024;
 
+    @Heading("Encrypted segments")
+    @Option(names = "--key-file", paramLabel = "FILE", description = "The file with the master key.")
+    Path keyFile;
+
+    @Option(
+            names = "--broker-config",
+            paramLabel = "FILE",
+            description = "The broker's server.properties. Use the master key that it names, in a file or in Vault.")
+    Path brokerConfig;
+
     @Heading("Not supported")
     @Option(
             names = "--cluster-metadata-decoder",
@@ -80,8 +91,11 @@ final class DumpLogOptions {
     @Option(names = "--remote-log-metadata-decoder", description = "Refused: the brokers have no tiered storage.")
     boolean remoteMetadataDecoder;
 
-    /** @throws UsageException for decoders of records that a cluster with ZooKeeper does not have */
+    /** @throws UsageException for decoders of records that a cluster with ZooKeeper does not have, and for two master keys */
     void check() {
+        if (keyFile != null && brokerConfig != null) {
+            throw new UsageException("Give either --key-file or --broker-config");
+        }
         if (clusterMetadataDecoder) {
             throw refused("--cluster-metadata-decoder reads the metadata log of KRaft's controllers");
         }

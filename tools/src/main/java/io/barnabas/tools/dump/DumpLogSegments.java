@@ -1,6 +1,8 @@
 package io.barnabas.tools.dump;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.storage.encryption.KeyUnavailableException;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
@@ -27,6 +29,7 @@ public final class DumpLogSegments extends Tool {
     @Mixin
     final DumpLogOptions options = new DumpLogOptions();
 
+    private final SegmentOpener opener = new SegmentOpener(options);
     private final TextOutput text;
     private final Findings findings = new Findings();
 
@@ -56,6 +59,13 @@ public final class DumpLogSegments extends Tool {
             return SUCCESS;
         }
         text.flush();
+        if (failure instanceof KeyUnavailableException) {
+            err.println(failure.getMessage());
+            hint(
+                    "give the master key with --key-file FILE, or the broker's settings with --broker-config FILE. A copy of a"
+                            + " segment needs the file " + TopicKeyFile.NAME + " of its partition next to it.");
+            return FAILURE;
+        }
         Throwable shown = failure;
         String cure;
         if (failure instanceof DamageException damage) {
@@ -122,7 +132,7 @@ public final class DumpLogSegments extends Tool {
     }
 
     private IndexDump indexes() {
-        return new IndexDump(text, findings, options.indexSanityCheck, options.verifyIndexOnly);
+        return new IndexDump(opener, text, findings, options.indexSanityCheck, options.verifyIndexOnly);
     }
 
     private void dumpLog(SegmentFiles files) throws IOException {
@@ -132,7 +142,7 @@ public final class DumpLogSegments extends Tool {
             long baseOffset = files.baseOffset();
             text.ascii("Log starting offset: ").number(baseOffset).line();
         }
-        try (SegmentFile segment = new SegmentFile(files.path())) {
+        try (SegmentFile segment = opener.open(files.path())) {
             int left = dump.dump(segment, files.absolute(), maxBytes);
             if (left > 0 && maxBytes == Integer.MAX_VALUE) {
                 text.ascii("Found ").number(left).ascii(" invalid bytes at the end of ");

@@ -5,12 +5,15 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.Iterator;
 
 /** Prints the entries of indexes, and compares each with the log. */
 final class IndexDump {
     private static final String CORRUPT_INDEX = "org.apache.kafka.storage.internals.log.CorruptIndexException";
 
+    private final SegmentOpener opener;
     private final TextOutput text;
     private final Findings findings;
     private final boolean sanityOnly;
@@ -20,18 +23,25 @@ final class IndexDump {
      * @param sanityOnly check only the index, like a broker at its start
      * @param verifyOnly compare with the log, and print only what does not fit
      */
-    IndexDump(TextOutput text, Findings findings, boolean sanityOnly, boolean verifyOnly) {
+    IndexDump(SegmentOpener opener, TextOutput text, Findings findings, boolean sanityOnly, boolean verifyOnly) {
+        this.opener = opener;
         this.text = text;
         this.findings = findings;
         this.sanityOnly = sanityOnly;
         this.verifyOnly = verifyOnly;
     }
 
+    /** The sanity check needs the log to exist, but does not read it. So it needs no key. */
+    private SegmentFile log(SegmentFiles files) throws IOException {
+        Path path = files.sibling(".log");
+        return sanityOnly ? new SegmentFile(path, FileChannel.open(path)) : opener.open(path);
+    }
+
     /** Dumps an offset index. */
     void dumpOffsets(SegmentFiles files, int maxMessageSize) throws IOException {
         String name = files.shown();
         long baseOffset = files.baseOffset();
-        try (SegmentFile log = new SegmentFile(files.sibling(".log"))) {
+        try (SegmentFile log = log(files)) {
             IndexFile index = new IndexFile(files.path(), baseOffset, IndexFile.OFFSET_ENTRY);
             if (index.entries() == 0) {
                 text.text(name).ascii(" is empty.").line();
@@ -80,7 +90,7 @@ final class IndexDump {
     /** Dumps a time index. The offset index next to it provides the positions. */
     void dumpTimes(SegmentFiles files) throws IOException {
         long baseOffset = files.baseOffset();
-        try (SegmentFile log = new SegmentFile(files.sibling(".log"))) {
+        try (SegmentFile log = log(files)) {
             IndexFile offsets = new IndexFile(files.sibling(".index"), baseOffset, IndexFile.OFFSET_ENTRY);
             IndexFile times = new IndexFile(files.path(), baseOffset, IndexFile.TIME_ENTRY);
             if (sanityOnly) {

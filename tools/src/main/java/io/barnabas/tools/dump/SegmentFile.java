@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -24,12 +23,10 @@ final class SegmentFile implements AutoCloseable {
     private final FileChannel channel;
     private final int size;
 
-    /**
-     * @throws java.nio.file.NoSuchFileException when there is no such file
-     */
-    SegmentFile(Path path) throws IOException {
+    /** @param channel the plaintext of the file; it is closed with this object */
+    SegmentFile(Path path, FileChannel channel) throws IOException {
         this.path = path;
-        this.channel = FileChannel.open(path, StandardOpenOption.READ);
+        this.channel = channel;
         long length = channel.size();
         if (length > Integer.MAX_VALUE) {
             channel.close();

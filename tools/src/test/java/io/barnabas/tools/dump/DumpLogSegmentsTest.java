@@ -12,13 +12,21 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.server.encryption.KeyFile;
+import io.barnabas.storage.encryption.KeyWrap;
+import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +85,94 @@ class DumpLogSegmentsTest {
             content.write(copy);
         }
         Files.write(log, content.toByteArray());
+    }
+
+    /** Writes a segment of two batches with its indexes, and returns the names of the three files. */
+    private String writeWithIndexes() throws IOException {
+        MemoryRecords first = batch(CompressionType.NONE, 0, "a", "b");
+        write(first, batch(CompressionType.GZIP, 2, "c"));
+        Path index = Files.write(
+                folder.resolve(FIRST + ".index"),
+                ByteBuffer.allocate(8).putInt(2).putInt(first.sizeInBytes()).array());
+        Path timeIndex = Files.write(
+                folder.resolve(FIRST + ".timeindex"),
+                ByteBuffer.allocate(12).putLong(TIME + 2).putInt(2).array());
+        return log + "," + index + "," + timeIndex;
+    }
+
+    /** Gives the partition a key, and returns the name of the master key, which is in a new file. */
+    private String createKeys(Path keyFile) throws IOException {
+        String name = KeyFile.create(keyFile);
+        TopicKeyFile.write(folder, new KeyFile(keyFile).wrap(KeyWrap.newKey(new SecureRandom())));
+        return name;
+    }
+
+    private void encrypt(Path keyFile) throws IOException {
+        ByteBuffer plain = ByteBuffer.wrap(Files.readAllBytes(log));
+        try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            SegmentKey.create(file, TopicKey.read(folder, new KeyFile(keyFile)))
+                    .open(file)
+                    .write(plain);
+        }
+    }
+
+    @Test
+    void shouldPrintAnEncryptedSegmentAndItsIndexesLikePlainOnes() throws IOException {
+        // Given a partition that has a key, but needs none while its segment is plain
+        String files = writeWithIndexes();
+        Path keyFile = folder.resolve("master.keys");
+        createKeys(keyFile);
+        Path settings = Files.writeString(
+                folder.resolve("server.properties"),
+                "zookeeper.connect=localhost:2181\nbarnabas.encryption.key.file=" + keyFile);
+        assertEquals(0, dump("--print-data-log", "--files", files), err);
+        String plain = out;
+        assertTrue(plain.contains("key: k2 payload: c"), plain);
+
+        // When
+        encrypt(keyFile);
+
+        // Then
+        for (String option : List.of("--key-file=" + keyFile, "--broker-config=" + settings)) {
+            assertEquals(0, dump("--print-data-log", "--files", files, option), err);
+            assertEquals(plain, out);
+            assertEquals("", err);
+        }
+    }
+
+    @Test
+    void shouldNameTheKeyThatAnEncryptedSegmentNeeds() throws IOException {
+        // Given
+        String[] files = writeWithIndexes().split(",", -1);
+        Path keyFile = folder.resolve("master.keys");
+        String name = createKeys(keyFile);
+        encrypt(keyFile);
+        Path otherKeys = folder.resolve("other.keys");
+        KeyFile.create(otherKeys);
+        Path keyless = Files.writeString(folder.resolve("server.properties"), "zookeeper.connect=localhost:2181");
+
+        // When and then
+        for (String file : files) {
+            assertNeedsKey(". It needs the master key " + name + ".", "--files", file);
+        }
+        String segment = "--files=" + log;
+        assertNeedsKey(
+                ". The master key " + name + " is missing from " + otherKeys + ".", segment, "--key-file=" + otherKeys);
+        assertNeedsKey(
+                ". It needs the master key " + name + ", but " + keyless + " names none.",
+                segment,
+                "--broker-config=" + keyless);
+        assertEquals(0, dump("--index-sanity-check", "--files", files[1] + "," + files[2]), err);
+        Path topicKey = folder.resolve(TopicKeyFile.NAME);
+        Files.delete(topicKey);
+        assertNeedsKey(", but its key " + topicKey + " is missing.", segment, "--key-file=" + keyFile);
+    }
+
+    private void assertNeedsKey(String reason, String... args) {
+        assertEquals(1, dump(args));
+        assertEquals(log + " is encrypted" + reason, err.lines().findFirst().orElseThrow());
+        assertTrue(err.contains("--key-file"), err);
+        assertFalse(out.contains("invalid"), out);
     }
 
     @ParameterizedTest

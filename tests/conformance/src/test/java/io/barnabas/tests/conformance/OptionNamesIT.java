@@ -38,6 +38,7 @@ class OptionNamesIT {
             "kafka-acls.sh", List.of("--explain="),
             "kafka-configs.sh", List.of("--group="),
             "kafka-consumer-groups.sh", List.of("--validate-regex="),
+            "kafka-dump-log.sh", List.of("--broker-config=", "--key-file="),
             "kafka-e2e-latency.sh", List.of("--help"));
 
     /** Apache ignores the optional argument of this option. Ours is a flag, and a word after it is ignored too. */
