@@ -33,7 +33,7 @@
   <properties>
     <!-- JUnit tags. Each of the profiles below runs only the tests with its own tag. -->
     <tests.only />
-    <tests.without>soak,rolls,comparison,plugins</tests.without>
+    <tests.without>soak,rolls,comparison,plugins,vault</tests.without>
   </properties>
 
   <build>
@@ -101,6 +101,14 @@
       <id>plugins</id>
       <properties>
         <tests.only>plugins</tests.only>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
+      <!-- The master key in a real Vault, whose program must be on the PATH: mvn verify -Pvault -->
+      <id>vault</id>
+      <properties>
+        <tests.only>vault</tests.only>
         <tests.without />
       </properties>
     </profile>
