@@ -1,5 +1,6 @@
 package io.barnabas.server.encryption;
 
+import java.util.HashMap;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,8 @@ public final class Encryption {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
     private static final long CHECK_MS = 500;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Otherwise an expired token or a lost key file would show only at the next start, with all logs offline. */
+    private static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final LogRewrites rewrites;
     private final LogManager logs;
@@ -55,6 +59,7 @@ public final class Encryption {
     private volatile @Nullable String masterKeyProblem;
     private volatile Supplier<MetadataImage> metadata = () -> MetadataImage.EMPTY;
     private long retriedNs;
+    private long refreshedNs;
 
     private record Problem(String sentence, long sinceNs) {}
 
@@ -65,6 +70,7 @@ public final class Encryption {
         this.upkeep = logs.upkeep();
         this.ring = ring;
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
+        this.refreshedNs = retriedNs - REFRESH_NS;
         upkeep.keys().use(ring);
         metrics.gauge(name("EncryptedLogs"), () -> logs.allLogs().stream()
                 .filter(log -> log.config().encrypted() && isSettled(log))
@@ -105,7 +111,7 @@ public final class Encryption {
             masterKeyProblem = null;
             return newest;
         } catch (KeyUnavailableException e) {
-            if (!e.getMessage().equals(masterKeyProblem)) {
+            if (!Objects.equals(e.getMessage(), masterKeyProblem)) {
                 LOG.warn("The master key cannot be used. {}", e.getMessage());
             }
             masterKeyProblem = e.getMessage();
@@ -138,10 +144,9 @@ public final class Encryption {
 
     private void retry() {
         try {
-            if (ring.hasMasterKey()
-                    && (ring.newest().isEmpty()
-                            || masterKeyProblem != null
-                            || upkeep.keys().hasRefusals())) {
+            boolean failing = masterKeyProblem != null || !upkeep.keys().refused().isEmpty();
+            if (ring.hasMasterKey() && (failing || rewrites.time().nanoseconds() - refreshedNs >= REFRESH_NS)) {
+                refreshedNs = rewrites.time().nanoseconds();
                 refresh();
             }
         } catch (KeyUnavailableException e) {
@@ -206,7 +211,7 @@ public final class Encryption {
         } catch (ReplacementAbortedException e) {
             LOG.debug("The encryption of {} continues later", log.topicPartition(), e);
         } catch (IOException | RuntimeException e) {
-            String sentence = e instanceof KeyUnavailableException ? e.getMessage() : e.toString();
+            String sentence = e instanceof KeyUnavailableException ? String.valueOf(e.getMessage()) : e.toString();
             Problem before =
                     problems.put(log, new Problem(sentence, rewrites.time().nanoseconds()));
             if ((before == null || !before.sentence().equals(sentence))
@@ -231,8 +236,9 @@ public final class Encryption {
     /** @param wanted selects topics by their names */
     public DescribeEncryptionResponseData describe(Predicate<String> wanted) {
         SortedMap<TopicPartition, EncryptedReplica> replicas = new TreeMap<>();
-        upkeep.postponed()
-                .forEach((partition, reason) -> replicas.put(
+        Map<TopicPartition, String> offline = new HashMap<>(upkeep.keys().refused());
+        offline.putAll(upkeep.postponed());
+        offline.forEach((partition, reason) -> replicas.put(
                         partition,
                         new EncryptedReplica()
                                 .setWanted(upkeep.config(partition.topic()).encrypted())

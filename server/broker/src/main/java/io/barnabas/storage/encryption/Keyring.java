@@ -36,8 +36,10 @@ public final class Keyring {
     /** Mostly one key per topic; during a rotation it is there in two wrappings. */
     private final Map<String, List<TopicKey>> byTopic = new ConcurrentHashMap<>();
 
+    /** By the kind of the master key, so that Vault does not hold up a key file. */
+    private final Map<String, Failure> failures = new ConcurrentHashMap<>();
+
     private volatile String newest = "";
-    private volatile @Nullable Failure failure;
 
     private record Failure(KeyUnavailableException cause, long retryNs) {}
 
@@ -69,7 +71,7 @@ public final class Keyring {
     /** Unwraps a stored key. */
     public TopicKey open(String topic, Wrapped wrapped) {
         return find(topic, known -> known.wrapped().equals(wrapped), () -> {
-            byte[] key = call("It needs the master key " + wrapped.masterKey() + ". ", each -> each.unwrap(wrapped));
+            byte[] key = call(wrapped.masterKey(), each -> each.unwrap(wrapped));
             return new TopicKey(key, wrapped, random);
         });
     }
@@ -111,11 +113,14 @@ public final class Keyring {
                 });
     }
 
-    private <T> T call(String need, Function<MasterKey, T> call) {
+    /** @param name of the master key to unwrap with; empty to wrap */
+    private <T> T call(String name, Function<MasterKey, T> call) {
+        String need = name.isEmpty() ? "" : "It needs the master key " + name + ". ";
+        String kind = name.split(":", 2)[0];
         if (master == null) {
             throw new KeyUnavailableException(need + NO_MASTER_KEY);
         }
-        Failure last = failure;
+        Failure last = failures.get(kind);
         long startNs = time.nanoseconds();
         if (last != null && startNs - last.retryNs() < 0) {
             throw new KeyUnavailableException(need + last.cause().getMessage(), last.cause());
@@ -124,7 +129,7 @@ public final class Keyring {
             return call.apply(master);
         } catch (KeyUnavailableException e) {
             if (time.nanoseconds() - startNs > SLOW_NS) {
-                failure = new Failure(e, time.nanoseconds() + PAUSE_NS);
+                failures.put(kind, new Failure(e, time.nanoseconds() + PAUSE_NS));
             }
             throw e;
         }

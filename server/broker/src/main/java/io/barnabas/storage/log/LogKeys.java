@@ -1,5 +1,7 @@
 package io.barnabas.storage.log;
 
+import java.util.Collections;
+import java.util.Map;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -17,7 +19,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class LogKeys {
 
     private final Collection<LogDir> dirs;
     private final Set<LogDir> marked = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean refusedLogs = new AtomicBoolean();
+    private final Map<TopicPartition, String> refused = new ConcurrentHashMap<>();
     private volatile Keyring ring = Keyring.WITHOUT_MASTER_KEY;
 
     LogKeys(Collection<LogDir> dirs) {
@@ -51,13 +52,14 @@ public final class LogKeys {
         return !marked.isEmpty();
     }
 
-    /** Whether a log was not created for lack of a key. */
-    public boolean hasRefusals() {
-        return refusedLogs.get();
+    /** The logs that were not created for lack of a key, with the reasons. */
+    public Map<TopicPartition, String> refused() {
+        return Collections.unmodifiableMap(refused);
     }
 
-    boolean takeRefusals() {
-        return refusedLogs.getAndSet(false);
+    /** Returns whether there were any. */
+    boolean forgetRefused() {
+        return refused.keySet().removeIf(tp -> true);
     }
 
     /** Only then its segments may have headers, so other brokers do not have to open each of them at their start. */
@@ -77,8 +79,9 @@ public final class LogKeys {
             if (config.encrypted()) {
                 ring.forNewLog(tp.topic());
             }
+            refused.remove(tp);
         } catch (KeyUnavailableException e) {
-            refusedLogs.set(true);
+            refused.put(tp, e.getMessage());
             throw new ApiException(
                     Errors.KAFKA_STORAGE_ERROR, "The encrypted log of " + tp + " cannot be created. " + e.getMessage());
         }

@@ -97,7 +97,7 @@ public final class LogUpkeep {
      */
     public void retry(boolean hasMasterKey) {
         boolean loaded = loading != null && loading.retryPostponed();
-        if ((hasMasterKey && keys().takeRefusals()) || loaded) {
+        if ((hasMasterKey && keys().forgetRefused()) || loaded) {
             askForRoles.run();
         }
     }

@@ -136,7 +136,7 @@ class EncryptedLogTest {
         assertThrows(
                 ApiException.class, () -> logs.manager.getOrCreateLog(new TopicPartition("new", 0), Optional.empty()));
         assertFalse(Files.exists(logs.root.resolve("new-0")));
-        assertTrue(logs.manager.upkeep().keys().hasRefusals());
+        assertEquals(Set.of(new TopicPartition("new", 0)), logs.manager.upkeep().keys().refused().keySet());
     }
 
     @Test
