@@ -91,6 +91,8 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned);
 
+    EncryptionRules encryptionRules();
+
     /** @param onChange called on the store's thread when the leader may have changed since the last election. It must only enqueue */
     BalancerStore balancerStore(int brokerId, Runnable onChange);
 

@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
@@ -28,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * have. Apache's broker would drop it from the default of all brokers when a client replaces their settings.
  */
 final class ExtraTopicConfigs {
-    static final String ENCRYPTION = "barnabas.encryption";
-
-    private static final List<String> PREFIXES = List.of("confluent.", "errors.deadletterqueue.", ENCRYPTION);
+    private static final List<String> PREFIXES =
+            List.of("confluent.", "errors.deadletterqueue.", EncryptionRules.SETTING);
 
     private final MetadataStore store;
 
@@ -56,7 +56,9 @@ final class ExtraTopicConfigs {
     }
 
     private static boolean belongsHere(String topic, String name) {
-        return isDefault(topic) ? name.equals(ENCRYPTION) : PREFIXES.stream().anyMatch(name::startsWith);
+        return isDefault(topic)
+                ? name.equals(EncryptionRules.SETTING)
+                : PREFIXES.stream().anyMatch(name::startsWith);
     }
 
     private static boolean isDefault(String topic) {

@@ -8,6 +8,7 @@ import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.metadata.TopicAssignment;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** One search for brokers that cannot serve features, or of which nobody can tell, because they are down. */
 final class FeatureObstacles {
@@ -53,14 +55,11 @@ final class FeatureObstacles {
 
     private void check(int id, Node registration, Optional<Node> profile) {
         registered.add(id);
-        if (profile.isEmpty()
-                || profile.get().stat().mzxid() < registration.stat().czxid()) {
+        if (!isOurs(registration, profile)) {
             addForAll("broker " + id + " runs Apache Kafka");
             return;
         }
-        List<String> served = Unreadable.skip(
-                        () -> BrokerProfileZNode.features(id, profile.get().data()))
-                .orElse(List.of());
+        List<String> served = features(id, profile);
         for (String feature : features) {
             if (!served.contains(feature)) {
                 obstacles.putIfAbsent(
@@ -71,28 +70,52 @@ final class FeatureObstacles {
         }
     }
 
+    static boolean isOurs(Node registration, Optional<Node> profile) {
+        return profile.isPresent()
+                && profile.get().stat().mzxid() >= registration.stat().czxid();
+    }
+
+    static List<String> features(int id, Optional<Node> profile) {
+        return profile.flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.features(id, node.data())))
+                .orElse(List.of());
+    }
+
     private CompletableFuture<Void> checkAssigned() {
         return store.children(TopicZNode.PARENT).thenCompose(topics -> {
             CompletableFuture<Void> chain = done();
             for (List<String> chunk : Futures.chunks(topics.stream().sorted().toList(), TOPICS_PER_READ)) {
-                chain = chain.thenCompose(nothing -> allHaveOne() ? done() : checkAssigned(chunk));
+                chain = chain.thenCompose(
+                        nothing -> allHaveOne() ? done() : readAssignments(store, chunk, this::checkAssigned));
             }
             return chain;
         });
     }
 
-    private CompletableFuture<Void> checkAssigned(List<String> topics) {
-        return store.getAll(topics.stream().map(TopicZNode::path).toList()).thenAccept(nodes -> {
-            for (int i = 0; i < topics.size(); i++) {
-                String topic = topics.get(i);
-                nodes.get(i).flatMap(node -> Unreadable.skip(() -> TopicZNode.decode(topic, node.data()))).stream()
-                        .flatMap(assignment -> assignment.partitions().values().stream())
-                        .flatMap(assignment -> assignment.replicas().stream())
-                        .filter(id -> !registered.contains(id))
-                        .findFirst()
-                        .ifPresent(id -> addForAll("broker " + id + " is down and has a replica of " + topic));
-            }
-        });
+    private void checkAssigned(TopicAssignment topic) {
+        topic.partitions().values().stream()
+                .flatMap(assignment -> assignment.replicas().stream())
+                .filter(id -> !registered.contains(id))
+                .findFirst()
+                .ifPresent(id -> addForAll("broker " + id + " is down and has a replica of " + topic.topic()));
+    }
+
+    /** Skips the topics that do not exist or cannot be read. */
+    static CompletableFuture<Void> readAssignments(
+            MetadataStore store, List<String> topics, Consumer<TopicAssignment> action) {
+        CompletableFuture<Void> chain = done();
+        for (List<String> chunk : Futures.chunks(topics, TOPICS_PER_READ)) {
+            chain = chain.thenCompose(nothing ->
+                            store.getAll(chunk.stream().map(TopicZNode::path).toList()))
+                    .thenAccept(nodes -> {
+                        for (int i = 0; i < chunk.size(); i++) {
+                            String topic = chunk.get(i);
+                            nodes.get(i)
+                                    .flatMap(node -> Unreadable.skip(() -> TopicZNode.decode(topic, node.data())))
+                                    .ifPresent(action);
+                        }
+                    });
+        }
+        return chain;
     }
 
     private void addForAll(String obstacle) {

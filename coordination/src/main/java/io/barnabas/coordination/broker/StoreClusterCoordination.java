@@ -15,6 +15,7 @@ import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.DelegationTokenStore;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.ProducerIdAllocator;
@@ -173,7 +174,8 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public Controller startController(ControllerConfig config, BrokerChannel channel) {
-        StoreController started = new StoreController(store, environment, configStore, config, channel);
+        StoreController started =
+                new StoreController(store, environment, configStore, encryptionRules(), config, channel);
         controller = started;
         configStore.addListener((entity, overrides) -> started.onConfigChange(entity));
         started.start();
@@ -210,6 +212,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned) {
         return new FeatureObstacles(store, features).find(assigned);
+    }
+
+    @Override
+    public EncryptionRules encryptionRules() {
+        return new StoreEncryptionRules(store);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.barnabas.coordination.broker;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
@@ -59,11 +60,11 @@ public final class StoreConfigStore implements ConfigStore {
     private record Stored(ConfigEntity entity, @Nullable Node node, ExtraTopicConfigs.Stored extras) {
         Map<String, String> configs() {
             Map<String, String> configs = node == null ? Map.of() : ConfigZNode.decode(entity, node.data());
-            if (entity.equals(ConfigEntity.defaultBroker()) && configs.containsKey(ExtraTopicConfigs.ENCRYPTION)) {
+            if (entity.equals(ConfigEntity.defaultBroker()) && configs.containsKey(EncryptionRules.SETTING)) {
                 LOG.warn(
                         "Ignoring {} in the default of all brokers. Apache Kafka has stored it without checking that"
                                 + " all brokers can encrypt. Use kafka-encryption.sh",
-                        ExtraTopicConfigs.ENCRYPTION);
+                        EncryptionRules.SETTING);
                 configs = ExtraTopicConfigs.select(entity.name(), configs, false);
             }
             if (extras.configs().isEmpty()) {

@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.EncryptionRules.Limits;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.ClusterView;
@@ -45,32 +46,46 @@ final class StoreTopicAdmin implements TopicAdmin {
     private final CoordinationEnvironment environment;
     private final TopicAdminConfig config;
     private final ExtraTopicConfigs extras;
+    private final StoreEncryptionRules encryption;
 
     StoreTopicAdmin(MetadataStore store, CoordinationEnvironment environment, TopicAdminConfig config) {
         this.store = store;
         this.environment = environment;
         this.config = config;
         this.extras = new ExtraTopicConfigs(store);
+        this.encryption = new StoreEncryptionRules(store);
     }
 
     @Override
     public Map<String, CompletableFuture<CreatedTopic>> createTopics(
             Collection<NewTopic> topics, boolean validateOnly) {
         CompletableFuture<ClusterView> view = ClusterView.read(store);
+        CompletableFuture<Limits> limits = encryption.limitsOfNew(topics, view);
+        CompletableFuture<List<String>> obstacles = topics.stream().anyMatch(StoreTopicAdmin::turnsEncryptionOn)
+                ? encryption.obstacles()
+                : CompletableFuture.completedFuture(List.of());
+        CompletableFuture<Facts> facts = Futures.all(List.of(view, limits, obstacles))
+                .thenApply(nothing -> new Facts(view.join(), limits.join(), obstacles.join()));
         Map<String, CompletableFuture<CreatedTopic>> outcomes = new LinkedHashMap<>();
         Set<String> taken = new HashSet<>();
         for (NewTopic topic : topics) {
             outcomes.put(
-                    topic.name(),
-                    unwrapped(view.thenCompose(cluster -> createTopic(topic, cluster, taken, validateOnly))));
+                    topic.name(), unwrapped(facts.thenCompose(read -> createTopic(topic, read, taken, validateOnly))));
         }
         return outcomes;
     }
 
+    /** @param obstacles the reasons why encryption cannot be turned on, if a topic asks for that */
+    private record Facts(ClusterView cluster, Limits limits, List<String> obstacles) {}
+
+    private static boolean turnsEncryptionOn(NewTopic topic) {
+        return StoreEncryptionRules.isOn(topic.configs(), false);
+    }
+
     /** @param taken names taken by topics earlier in the same request; touched on the store's thread only */
     private CompletableFuture<CreatedTopic> createTopic(
-            NewTopic topic, ClusterView cluster, Set<String> taken, boolean validateOnly) {
-        Map<Integer, List<Integer>> assignments = plan(topic, cluster, taken);
+            NewTopic topic, Facts facts, Set<String> taken, boolean validateOnly) {
+        Map<Integer, List<Integer>> assignments = plan(topic, facts, taken);
         Optional<Uuid> topicId = config.topicIds() && !validateOnly
                 ? Optional.of(environment.uuids().get())
                 : Optional.empty();
@@ -94,7 +109,8 @@ final class StoreTopicAdmin implements TopicAdmin {
     }
 
     /** Validates a new topic with Kafka's order of checks, and returns its replica assignment. */
-    private Map<Integer, List<Integer>> plan(NewTopic topic, ClusterView cluster, Set<String> taken) {
+    private Map<Integer, List<Integer>> plan(NewTopic topic, Facts facts, Set<String> taken) {
+        ClusterView cluster = facts.cluster();
         if (cluster.topics().contains(topic.name())) {
             throw exists(topic.name(), cluster.deleting().contains(topic.name()));
         }
@@ -106,9 +122,14 @@ final class StoreTopicAdmin implements TopicAdmin {
                             + " numbers or the assignment.");
         }
         TopicRules.throwIfInvalidName(topic.name());
+        if (turnsEncryptionOn(topic)) {
+            StoreEncryptionRules.throwIfAny(facts.obstacles());
+        }
+        Map<Integer, String> barred = facts.limits().barred(topic.name());
         Map<Integer, List<Integer>> assignments;
         if (byHand) {
             TopicRules.throwIfInvalidAssignment(topic.assignments());
+            throwIfBarred(topic.assignments().values(), barred);
             assignments = new TreeMap<>(topic.assignments());
         } else {
             int partitions = topic.numPartitions() == -1 ? config.defaultNumPartitions() : topic.numPartitions();
@@ -120,12 +141,32 @@ final class StoreTopicAdmin implements TopicAdmin {
                                 + " racks. Set broker.rack on every broker or on none.",
                         topic.name());
             }
-            assignments = cluster.placer(replicas).place(partitions, replicas, environment.random());
+            assignments = placer(cluster, replicas, barred).place(partitions, replicas, environment.random());
         }
         TopicRules.throwIfColliding(topic.name(), cluster.topics());
         TopicRules.throwIfColliding(topic.name(), taken);
         config.validator().validate(topic.name(), topic.configs());
         return assignments;
+    }
+
+    private static void throwIfBarred(Collection<List<Integer>> assignments, Map<Integer, String> barred) {
+        StoreEncryptionRules.refusal(assignments.stream().flatMap(List::stream).toList(), barred)
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
+    }
+
+    private static ReplicaPlacer placer(ClusterView cluster, int replicas, Map<Integer, String> barred) {
+        var allowed = cluster.liveBrokers().stream()
+                .filter(broker -> !barred.containsKey(broker.id()))
+                .toList();
+        if (replicas > allowed.size() && replicas <= cluster.liveBrokers().size()) {
+            throw new ApiException(
+                    Errors.INVALID_REPLICATION_FACTOR,
+                    "Replication factor: " + replicas + " larger than available brokers: " + allowed.size()
+                            + ". The topic is encrypted, but " + StoreEncryptionRules.summary(barred.values()) + ".");
+        }
+        return new ClusterView(allowed, cluster.topics(), cluster.deleting(), cluster.drained()).placer(replicas);
     }
 
     private static ApiException exists(String topic, boolean deleting) {
@@ -212,11 +253,16 @@ final class StoreTopicAdmin implements TopicAdmin {
     public Map<String, CompletableFuture<Void>> createPartitions(
             Collection<NewPartitions> topics, boolean validateOnly) {
         CompletableFuture<ClusterView> view = ClusterView.read(store);
+        List<String> names = topics.stream().map(NewPartitions::topic).toList();
+        CompletableFuture<Limits> limits =
+                view.thenCompose(cluster -> encryption.limits(names, cluster.liveBrokerIds()));
         Map<String, CompletableFuture<Void>> outcomes = new LinkedHashMap<>();
         for (NewPartitions topic : topics) {
             outcomes.put(
                     topic.topic(),
-                    unwrapped(view.thenCombine(existing(topic.topic()), (cluster, node) -> extend(topic, cluster, node))
+                    unwrapped(limits.thenCombine(
+                                    existing(topic.topic()),
+                                    (found, node) -> extend(topic, view.join(), found.barred(topic.topic()), node))
                             .thenCompose(write -> validateOnly
                                     ? CompletableFuture.completedFuture(null)
                                     : store.multi(List.of(write)).thenApply(results -> null))));
@@ -224,7 +270,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         return outcomes;
     }
 
-    private static Write extend(NewPartitions wanted, ClusterView cluster, Node node) {
+    private static Write extend(NewPartitions wanted, ClusterView cluster, Map<Integer, String> barred, Node node) {
         String topic = wanted.topic();
         TopicAssignment current = TopicZNode.decode(topic, node.data());
         throwIfNotExtensible(wanted, current, cluster.deleting().contains(topic));
@@ -235,11 +281,12 @@ final class StoreTopicAdmin implements TopicAdmin {
         if (wanted.assignments().isPresent()) {
             List<List<Integer>> byHand = wanted.assignments().get();
             TopicRules.throwIfInvalidExtension(byHand, have, first.size(), cluster.liveBrokerIds());
+            throwIfBarred(byHand, barred);
             for (int i = 0; i < added; i++) {
                 partitions.put(have + i, ReplicaAssignment.of(byHand.get(i)));
             }
         } else {
-            cluster.placer(first.size())
+            placer(cluster, first.size(), barred)
                     .extend(have, added, first.size(), first.get(0))
                     .forEach((partition, replicas) -> partitions.put(partition, ReplicaAssignment.of(replicas)));
         }

@@ -19,6 +19,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
 import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.controller.ControllerElection.Outcome;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
@@ -27,9 +28,12 @@ import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.MetadataImage;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +60,7 @@ public final class StoreController implements Controller {
     private static final long YIELD_MS = 250;
 
     private final MetadataStore store;
+    private final EncryptionRules encryption;
     private final ControllerConfig config;
     private final ControllerTerm.Dependencies dependencies;
     private final ControllerElection election;
@@ -77,9 +82,11 @@ public final class StoreController implements Controller {
             MetadataStore store,
             CoordinationEnvironment environment,
             ConfigStore configs,
+            EncryptionRules encryption,
             ControllerConfig config,
             BrokerChannel channel) {
         this.store = store;
+        this.encryption = encryption;
         this.config = config;
         this.dependencies = new ControllerTerm.Dependencies(
                 store,
@@ -190,12 +197,18 @@ public final class StoreController implements Controller {
     public CompletableFuture<AlterPartitionReassignmentsResponseData> alterPartitionReassignments(
             AlterPartitionReassignmentsRequestData request) {
         var targets = ReassignmentMessages.targets(request);
-        return request(
-                ReassignmentMessages.notController(),
-                r -> r.submit(new ControllerEvent.ReassignmentsRequested(targets), kafka -> {
-                    var verdicts = kafka.reassignmentVerdicts(targets);
-                    return () -> ReassignmentMessages.response(request, verdicts);
-                }));
+        Map<TopicPartition, List<Integer>> moves = new TreeMap<>();
+        targets.forEach((partition, target) -> target.ifPresent(replicas -> moves.put(partition, replicas)));
+        return encryption.checkReassignments(moves).thenCompose(refusals -> {
+            targets.keySet().removeAll(refusals.keySet());
+            return request(
+                    ReassignmentMessages.notController(),
+                    r -> r.submit(new ControllerEvent.ReassignmentsRequested(targets), kafka -> {
+                        var verdicts = new HashMap<>(kafka.reassignmentVerdicts(targets));
+                        refusals.forEach((partition, refusal) -> verdicts.put(partition, Optional.of(refusal)));
+                        return () -> ReassignmentMessages.response(request, verdicts);
+                    }));
+        });
     }
 
     @Override

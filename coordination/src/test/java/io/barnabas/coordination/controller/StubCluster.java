@@ -123,7 +123,7 @@ final class StubCluster implements BrokerChannel {
             ControllerConfig config = new ControllerConfig(
                     id, "PLAINTEXT", "3.9-IV0", true, false, new ControllerConfig.LeaderRebalance(false, 300, 10));
             // No test needs an unclean election, which would read settings.
-            controllers.put(id, new StoreController(store, environment, null, config, this));
+            controllers.put(id, new StoreController(store, environment, null, null, config, this));
             controllers.get(id).start();
             timeline.advance(100);
         }

@@ -9,6 +9,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.metadata.BrokerRegistration;
@@ -18,6 +19,7 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -247,6 +249,7 @@ public final class Broker {
                 topicAdmin,
                 new AutoTopicCreation(topicAdmin, config),
                 coordination.configStore(),
+                coordination.encryptionRules(),
                 () -> controller,
                 dynamicConfig::current,
                 transactionVerifier,
@@ -299,8 +302,11 @@ public final class Broker {
         List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
                 .map(dir -> new BrokerStart.LogDir(dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact()))
                 .toList();
-        return ports.coordination()
-                .registerBroker(registration, new BrokerStart(fileMinIsr, dirs, ClusterFeature.offeredWith(config)));
+        List<String> offered = new ArrayList<>(ClusterFeature.offeredWith(config));
+        if (MasterKeyConfig.of(config).encrypts()) {
+            offered.add(EncryptionRules.FEATURE);
+        }
+        return ports.coordination().registerBroker(registration, new BrokerStart(fileMinIsr, dirs, offered));
     }
 
     /** Takes part in controller elections and starts periodic tasks. Call once, when the broker is registered. */

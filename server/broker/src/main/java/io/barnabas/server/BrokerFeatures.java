@@ -7,6 +7,7 @@ import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.balancer.Balancer;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.MasterKeyConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.config.keys.ShareCoordinatorConfigs;
@@ -21,6 +22,7 @@ import io.barnabas.server.coordinator.share.ShareStateClient;
 import io.barnabas.server.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.server.coordinator.transaction.TransactionMarkerSender;
 import io.barnabas.server.encryption.Encryption;
+import io.barnabas.server.encryption.ExposedReplicas;
 import io.barnabas.server.erasure.ErasureRequests;
 import io.barnabas.server.erasure.Erasures;
 import io.barnabas.server.feature.ClusterFeatures;
@@ -380,7 +382,14 @@ public final class BrokerFeatures {
         return new Feature(
                 "the encryption",
                 services -> EncryptionHandlers.of(encryption, services.conversions()),
-                services -> encryption.follow(metadataCache::image),
+                services -> {
+                    encryption.follow(metadataCache::image);
+                    // A cluster without master keys is spared these reads.
+                    if (MasterKeyConfig.of(config).encrypts()) {
+                        new ExposedReplicas(services.encryptionRules(), metadataCache)
+                                .start(services.configStore(), ports.executors().scheduler(), ports.metrics());
+                    }
+                },
                 NOTHING_TO_LOAD,
                 () -> {});
     }

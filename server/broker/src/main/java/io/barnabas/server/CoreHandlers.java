@@ -115,9 +115,11 @@ public final class CoreHandlers {
                 metadata,
                 new BrokerSecrets(services.config()),
                 services.conversions(),
-                services.topicConfigPolicy(),
-                services.brokerConfigPolicy(),
-                new DeadLetterTopics(services::config, metadata, store));
+                new ConfigAlteration.Checks(
+                        services.topicConfigPolicy(),
+                        services.brokerConfigPolicy(),
+                        new DeadLetterTopics(services::config, metadata, store),
+                        services.encryptionRules()));
         return List.of(
                 new DescribeConfigsHandler(store, metadata, services.brokerConfigs(), services.brokerId()),
                 new AlterConfigsHandler(alteration, services.brokerConfigs()),

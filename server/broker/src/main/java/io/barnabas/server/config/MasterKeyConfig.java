@@ -42,6 +42,11 @@ public record MasterKeyConfig(Optional<Path> keyFile, Optional<Vault> vault) {
             boolean unwrapOnly,
             Optional<TlsConfig> tls) {}
 
+    /** Whether the broker can wrap new keys. */
+    public boolean encrypts() {
+        return keyFile.isPresent() || vault.filter(each -> !each.unwrapOnly()).isPresent();
+    }
+
     /**
      * Reads the settings, but none of the files that they name.
      *

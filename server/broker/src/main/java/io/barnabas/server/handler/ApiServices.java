@@ -2,6 +2,7 @@ package io.barnabas.server.handler;
 
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
  * @param topicAdmin creates and deletes topics
  * @param autoCreation creates the missing topics that requests need
  * @param configStore overrides of topics and brokers
+ * @param encryptionRules says whether encryption can be turned on
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
  * @param transactionVerifier asks coordinators about transactions
@@ -42,6 +44,7 @@ public record ApiServices(
         TopicAdmin topicAdmin,
         AutoTopicCreation autoCreation,
         ConfigStore configStore,
+        EncryptionRules encryptionRules,
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,
         TransactionVerifier transactionVerifier,

@@ -183,6 +183,7 @@ public final class TestBroker implements AutoCloseable {
                 cluster,
                 new AutoTopicCreation(cluster, config),
                 cluster,
+                null,
                 () -> controller,
                 () -> configs,
                 verifier,
@@ -228,7 +229,7 @@ public final class TestBroker implements AutoCloseable {
             case "featureObstacles", "storedPartitions" -> CompletableFuture.completedFuture(Map.of());
             case "balancerStore" ->
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
-            case "addSessionListener" -> null;
+            case "addSessionListener", "encryptionRules" -> null;
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());

@@ -75,12 +75,11 @@ public final class AlterConfigsHandler implements RequestHandler<AlterConfigsReq
                                 .setErrorMessage(message)));
     }
 
-    /** A tool that replaces all settings may not know this one. It must not decrypt topics by leaving it out. */
+    /** A tool that replaces all settings may not know this one. It must not change it by leaving it out. */
     private static Map<String, String> keepEncryption(Map<String, String> present, Map<String, String> replacement) {
         Map<String, String> kept = new HashMap<>(replacement);
-        if (Boolean.parseBoolean(
-                present.getOrDefault(LogConfigKeys.ENCRYPTION, "").trim())) {
-            kept.putIfAbsent(LogConfigKeys.ENCRYPTION, "true");
+        if (present.containsKey(LogConfigKeys.ENCRYPTION)) {
+            kept.putIfAbsent(LogConfigKeys.ENCRYPTION, present.get(LogConfigKeys.ENCRYPTION));
         }
         return kept;
     }

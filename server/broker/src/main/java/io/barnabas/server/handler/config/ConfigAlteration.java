@@ -4,6 +4,7 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
@@ -31,15 +32,23 @@ public final class ConfigAlteration {
     private final MetadataCache metadataCache;
     private final BrokerSecrets secrets;
     private final Executor slowTasks;
-    private final ConfigPolicy topicPolicy;
-    private final ConfigPolicy brokerPolicy;
-    private final DeadLetterTopics deadLetterTopics;
+    private final Checks checks;
+
+    /**
+     * The parts that may veto a valid change.
+     *
+     * @param topicPolicy for topics and groups; null if there is none
+     * @param brokerPolicy the same for brokers
+     */
+    public record Checks(
+            ConfigPolicy topicPolicy,
+            ConfigPolicy brokerPolicy,
+            DeadLetterTopics deadLetterTopics,
+            EncryptionRules encryption) {}
 
     /**
      * @param secrets encrypts secrets before they are stored
      * @param slowTasks encrypts, and reads key stores
-     * @param topicPolicy may veto changes of topics and groups; null if there is none
-     * @param brokerPolicy the same for brokers
      */
     public ConfigAlteration(
             int brokerId,
@@ -47,17 +56,13 @@ public final class ConfigAlteration {
             MetadataCache metadataCache,
             BrokerSecrets secrets,
             Executor slowTasks,
-            ConfigPolicy topicPolicy,
-            ConfigPolicy brokerPolicy,
-            DeadLetterTopics deadLetterTopics) {
+            Checks checks) {
         this.brokerId = brokerId;
         this.configStore = configStore;
         this.metadataCache = metadataCache;
         this.secrets = secrets;
         this.slowTasks = slowTasks;
-        this.topicPolicy = topicPolicy;
-        this.brokerPolicy = brokerPolicy;
-        this.deadLetterTopics = deadLetterTopics;
+        this.checks = checks;
     }
 
     /** The result of changing one resource. */
@@ -103,7 +108,10 @@ public final class ConfigAlteration {
             CompletableFuture<?> done;
             if (entity == null) {
                 done = CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
-            } else if (!isBroker(wanted) && topicPolicy == null && !changesDeadLetters(wanted)) {
+            } else if (!isBroker(wanted)
+                    && checks.topicPolicy() == null
+                    && !changesDeadLetters(wanted)
+                    && !changesEncryption(wanted)) {
                 done = alterDirectly(entity, wanted.change(), validateOnly);
             } else {
                 done = decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
@@ -159,6 +167,11 @@ public final class ConfigAlteration {
                         || wanted.requested().containsKey(DeadLetterConfigs.COPY_RECORD));
     }
 
+    /** Only a request that names the setting changes it, also with AlterConfigs. */
+    private static boolean changesEncryption(Wanted wanted) {
+        return wanted.requested().containsKey(EncryptionRules.SETTING);
+    }
+
     private boolean isThisBroker(String name) {
         try {
             return Integer.parseInt(name) == brokerId;
@@ -181,7 +194,7 @@ public final class ConfigAlteration {
     private CompletableFuture<Void> decideAndWrite(
             ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
         boolean isBroker = isBroker(wanted);
-        ConfigPolicy policy = isBroker ? brokerPolicy : topicPolicy;
+        ConfigPolicy policy = isBroker ? checks.brokerPolicy() : checks.topicPolicy();
         return configStore
                 .read(entity)
                 .thenComposeAsync(
@@ -196,7 +209,12 @@ public final class ConfigAlteration {
                                     ? CompletableFuture.completedFuture(null)
                                     : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed);
                             if (changesDeadLetters(wanted)) {
-                                accepted = accepted.thenCompose(none -> deadLetterTopics.check(changed));
+                                accepted = accepted.thenCompose(
+                                        none -> checks.deadLetterTopics().check(changed));
+                            }
+                            if (changesEncryption(wanted)) {
+                                accepted = accepted.thenCompose(
+                                        none -> checks.encryption().checkChange(entity, clear, changed));
                             }
                             return validateOnly
                                     ? accepted

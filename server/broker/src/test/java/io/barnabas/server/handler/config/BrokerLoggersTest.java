@@ -45,8 +45,13 @@ class BrokerLoggersTest {
     private final KafkaConfig config =
             KafkaConfig.of(new TreeMap<>(Map.of("broker.id", "1", "zookeeper.connect", "localhost:2181")));
     private final BrokerConfigs configs = BrokerConfigs.of(config);
-    private final ConfigAlteration alteration =
-            new ConfigAlteration(1, store, null, new BrokerSecrets(config), Runnable::run, null, null, null);
+    private final ConfigAlteration alteration = new ConfigAlteration(
+            1,
+            store,
+            null,
+            new BrokerSecrets(config),
+            Runnable::run,
+            new ConfigAlteration.Checks(null, null, null, null));
 
     @BeforeEach
     void setLevels() {

@@ -259,9 +259,8 @@ class GroupConfigHandlersTest {
                 null,
                 new BrokerSecrets(config),
                 Runnable::run,
-                policy,
-                null,
-                new DeadLetterTopics(() -> config, new MetadataCache(), store));
+                new ConfigAlteration.Checks(
+                        policy, null, new DeadLetterTopics(() -> config, new MetadataCache(), store), null));
     }
 
     private String alter(String group, Type type, String name, String value) {

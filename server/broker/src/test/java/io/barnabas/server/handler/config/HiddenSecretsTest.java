@@ -62,8 +62,13 @@ class HiddenSecretsTest {
             "zookeeper.ssl.keystore.password", SECRET,
             "some.plugin.token", SECRET)));
     private final DynamicBrokerConfig dynamic = new DynamicBrokerConfig(0, BrokerConfigs.of(file), Runnable::run);
-    private final ConfigAlteration alteration =
-            new ConfigAlteration(0, store, null, new BrokerSecrets(file), Runnable::run, null, null, null);
+    private final ConfigAlteration alteration = new ConfigAlteration(
+            0,
+            store,
+            null,
+            new BrokerSecrets(file),
+            Runnable::run,
+            new ConfigAlteration.Checks(null, null, null, null));
 
     private final StringWriter log = new StringWriter();
     private final WriterAppender appender = new WriterAppender(new PatternLayout("%p %c %m%n"), log);
