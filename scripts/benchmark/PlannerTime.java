@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Times the balancer's planner: PlannerTime PARTITIONS ROUNDS. The cluster has 100 brokers in three racks, each with two log
@@ -44,7 +45,8 @@ public class PlannerTime {
             // Few are large or busy.
             long bytes = (long) (Math.pow(random.nextDouble(), 8) * 1e10);
             long writeRate = (long) (Math.pow(random.nextDouble(), 20) * 1e6);
-            partitions.add(new Snapshot.Partition(new TopicPartition("topic-" + i / 50, i % 50), replicas, where, bytes, writeRate, true));
+            partitions.add(new Snapshot.Partition(
+                    new TopicPartition("topic-" + i / 50, i % 50), replicas, where, bytes, writeRate, true, Set.of()));
         }
         return new Snapshot(brokers, partitions);
     }

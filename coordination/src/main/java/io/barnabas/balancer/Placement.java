@@ -170,7 +170,15 @@ final class Placement {
         }
 
         boolean mayGo(Host from, Host to) {
+            return fits(from, to) && !isBarredFrom(to);
+        }
+
+        boolean fits(Host from, Host to) {
             return !isOn(to) && keepsRacks(from, to.rack);
+        }
+
+        boolean isBarredFrom(Host host) {
+            return origin.barred().contains(host.broker.id());
         }
 
         private int indexOf(Host host) {

@@ -70,7 +70,13 @@ public final class Planner {
                         .toList(),
                 snapshot.partitions().stream()
                         .map(each -> new Snapshot.Partition(
-                                each.name(), each.replicas(), each.dirs(), each.bytes(), each.writeRate(), true))
+                                each.name(),
+                                each.replicas(),
+                                each.dirs(),
+                                each.bytes(),
+                                each.writeRate(),
+                                true,
+                                each.barred()))
                         .toList()));
         if (placement.steadyHosts().isEmpty()) {
             return Optional.of("No broker would be left.");

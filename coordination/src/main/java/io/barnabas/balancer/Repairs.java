@@ -100,6 +100,11 @@ final class Repairs {
         if (steady.stream().anyMatch(host -> mayTake(host, part, from))) {
             return "no volume that it may go to has room for it";
         }
+        for (Host host : steady) {
+            if (part.fits(from, host) && part.isBarredFrom(host)) {
+                return "it is encrypted, and " + host + " runs Apache Kafka or has no master key";
+            }
+        }
         return from.broker.rack() == null
                 ? "it may be in fewer racks unless it waits for a broker that restarts"
                 : "it would be in fewer racks, because no other broker can take its place in the rack "
@@ -126,7 +131,10 @@ final class Repairs {
         Host from = fullestThatSharesRack(part);
         Disk to = from == null || !part.isFree()
                 ? null
-                : target(part, from, host -> host.rack != from.rack && !part.usesRack(host.rack, from));
+                : target(
+                        part,
+                        from,
+                        host -> host.rack != from.rack && !part.usesRack(host.rack, from) && !part.isBarredFrom(host));
         if (from == null || to == null) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.barnabas.balancer;
 
 import io.barnabas.common.TopicPartition;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
      * @param bytes the size of one replica
      * @param writeRate bytes per second
      * @param movable false while it moves already, or while a move would make it less safe
+     * @param barred the brokers that must not get a new replica, because it is encrypted and they cannot encrypt
      */
     public record Partition(
             TopicPartition name,
@@ -45,5 +47,6 @@ public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
             List<String> dirs,
             long bytes,
             long writeRate,
-            boolean movable) {}
+            boolean movable,
+            Set<Integer> barred) {}
 }

@@ -218,6 +218,27 @@ class PlannerTest {
         assertEquals(Optional.empty(), whyNot(cluster));
     }
 
+    @Test
+    void shouldMoveNoEncryptedReplicaToABrokerThatCannotEncrypt() {
+        // Given
+        cluster.brokers("a", "a", "b").add(1, MB, 0, 1, 2);
+        cluster.barred = Set.of(3);
+        cluster.add(10, 10 * MB, 0, 1, 2);
+
+        // When
+        List<Move> moves = cluster.plan().moves();
+
+        // Then
+        assertEquals(
+                List.of("t-0"),
+                moves.stream().map(move -> move.partition().toString()).toList());
+        assertEquals(
+                Optional.of(
+                        "t-1 cannot leave broker 2: it is encrypted, and broker 3 runs Apache Kafka or has no master"
+                                + " key."),
+                whyNot(cluster.drain(2)));
+    }
+
     private static Optional<String> whyNot(TestCluster cluster) {
         return Planner.whyUndrainable(cluster.snapshot());
     }

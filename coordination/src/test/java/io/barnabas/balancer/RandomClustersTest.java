@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -63,6 +64,7 @@ class RandomClustersTest {
         assertEquals(move.from().size(), move.to().size(), what);
         assertTrue(racks(cluster, move.to()) >= racks(cluster, move.from()), what);
         assertTrue(move.copies().keySet().containsAll(move.added()), what);
+        assertTrue(Collections.disjoint(move.added(), partition.barred()), what);
         assertFalse(move.reason().isBlank(), what);
         move.to().forEach(id -> assertTrue(cluster.brokers.get(id).alive(), what));
         move.copies().forEach((id, dir) -> {
@@ -142,6 +144,9 @@ class RandomClustersTest {
         List<Integer> used = new ArrayList<>(cluster.brokers.keySet());
         used.removeIf(id -> id > 1 && random.nextInt(5) == 0);
         double skew = 1 + 8 * random.nextDouble();
+        Set<Integer> unfit = new HashSet<>(random.nextInt(4) == 0 ? cluster.brokers.keySet() : Set.of());
+        unfit.removeIf(id -> random.nextInt(3) > 0);
+        double encrypted = 1.5 * random.nextDouble();
         for (int left = random.nextInt(300); left > 0; left--) {
             Collections.shuffle(used, random);
             List<Integer> replicas = List.copyOf(used.subList(0, Math.min(used.size(), 1 + random.nextInt(3))));
@@ -151,6 +156,7 @@ class RandomClustersTest {
                     .toList();
             long bytes = random.nextInt(6) == 0 ? 0 : (long) (Math.pow(random.nextDouble(), skew) * 200 * MB);
             long rate = random.nextBoolean() ? 0 : (long) (Math.pow(random.nextDouble(), skew) * MB);
+            cluster.barred = random.nextDouble() < encrypted ? unfit : Set.of();
             cluster.add(replicas, dirs, bytes, rate, random.nextInt(25) > 0);
         }
     }

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Builds snapshots, and applies moves to them without the planner's code. */
@@ -17,6 +18,9 @@ final class TestCluster {
 
     final Map<Integer, Broker> brokers = new TreeMap<>();
     final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
+
+    /** The brokers from which the partitions that are added next are barred. */
+    Set<Integer> barred = Set.of();
 
     /** Adds brokers with the next ids, from 1 on. Each has one log directory on a large volume. */
     TestCluster brokers(String... racks) {
@@ -56,7 +60,7 @@ final class TestCluster {
 
     void add(List<Integer> replicas, List<String> dirs, long bytes, long writeRate, boolean movable) {
         TopicPartition name = new TopicPartition("t", partitions.size());
-        partitions.put(name, new Partition(name, replicas, dirs, bytes, writeRate, movable));
+        partitions.put(name, new Partition(name, replicas, dirs, bytes, writeRate, movable, barred));
     }
 
     Snapshot snapshot() {
@@ -81,7 +85,8 @@ final class TestCluster {
                     .toList();
             partitions.put(
                     old.name(),
-                    new Partition(old.name(), move.to(), dirs, old.bytes(), old.writeRate(), old.movable()));
+                    new Partition(
+                            old.name(), move.to(), dirs, old.bytes(), old.writeRate(), old.movable(), old.barred()));
         }
     }
 

@@ -173,7 +173,7 @@ final class ActiveBalancer {
     }
 
     private CompletableFuture<Survey> survey(Set<Integer> drained) {
-        return Survey.take(parts.calls(), parts.restarts(), rates, runner, drained);
+        return Survey.take(parts, rates, runner, drained);
     }
 
     private Plan plan(Survey survey, Set<Goal> goals) {

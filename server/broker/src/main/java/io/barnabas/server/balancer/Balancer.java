@@ -70,6 +70,7 @@ public final class Balancer implements AutoCloseable {
                 new ClusterCalls(brokers, metadata::image, loop),
                 restarts,
                 coordination.configStore(),
+                coordination.encryptionRules(),
                 new BalancerMetrics(metrics, this::status));
         // The failure detector removes a dead leader's registration long before its session ends.
         metadata.addListener((image, delta) -> {

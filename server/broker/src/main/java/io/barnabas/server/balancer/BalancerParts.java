@@ -1,6 +1,7 @@
 package io.barnabas.server.balancer;
 
 import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.loop.Loop;
 
@@ -16,4 +17,5 @@ record BalancerParts(
         ClusterCalls calls,
         Restarts restarts,
         ConfigStore configs,
+        EncryptionRules encryption,
         BalancerMetrics metrics) {}

@@ -3,6 +3,7 @@ package io.barnabas.server.balancer;
 import io.barnabas.balancer.Move;
 import io.barnabas.balancer.Snapshot;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.EncryptionRules.Limits;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
@@ -25,6 +26,7 @@ final class Survey {
     private final Map<TopicPartition, ReplicaAssignment> reassignments;
     private final Map<Integer, LogDirs> logDirs;
     private final Set<Integer> drained;
+    private final Limits limits;
     private final Set<Integer> brokerIds = new TreeSet<>();
     private final List<Snapshot.Broker> brokers = new ArrayList<>();
     private final List<Snapshot.Partition> partitions = new ArrayList<>();
@@ -61,25 +63,33 @@ final class Survey {
             MetadataImage image,
             Map<TopicPartition, ReplicaAssignment> reassignments,
             Map<Integer, LogDirs> logDirs,
-            Set<Integer> drained) {
+            Set<Integer> drained,
+            Limits limits) {
         this.image = image;
         this.reassignments = reassignments;
         this.logDirs = logDirs;
         this.drained = drained;
+        this.limits = limits;
     }
 
     /** Uses the write rates that were measured last. Fails if the controller does not answer. */
-    static CompletableFuture<Survey> take(
-            ClusterCalls calls, Restarts restarts, WriteRates rates, Own own, Set<Integer> drained) {
+    static CompletableFuture<Survey> take(BalancerParts parts, WriteRates rates, Own own, Set<Integer> drained) {
+        ClusterCalls calls = parts.calls();
         return calls.logDirs(calls.metadata().brokers().keySet(), null)
-                .thenCompose(logDirs -> calls.reassignments().thenApply(reassignments -> {
-                    Survey survey = new Survey(calls.metadata(), reassignments, logDirs, drained);
+                .thenCompose(logDirs -> calls.reassignments().thenCompose(reassignments -> {
+                    MetadataImage image = calls.metadata();
+                    return parts.loop()
+                            .adopt(parts.encryption()
+                                    .limits(image.topicNames(), image.brokers().keySet()))
+                            .thenApply(limits -> new Survey(image, reassignments, logDirs, drained, limits));
+                }))
+                .thenApply(survey -> {
                     survey.image.forEachTopic(topic -> topic.partitions()
                             .forEach(each -> survey.add(
                                     new TopicPartition(topic.name(), each.partitionIndex()), each, rates, own)));
-                    survey.finish(restarts, rates);
+                    survey.finish(parts.restarts(), rates);
                     return survey;
-                }));
+                });
     }
 
     /**
@@ -114,7 +124,14 @@ final class Survey {
         }
         boolean movable = move == null && isMovable(partition, moving, own.avoids(name));
         brokerIds.addAll(replicas);
-        partitions.add(new Snapshot.Partition(name, replicas, dirs, bytes, rates.of(name, bytes), movable));
+        partitions.add(new Snapshot.Partition(
+                name,
+                replicas,
+                dirs,
+                bytes,
+                rates.of(name, bytes),
+                movable,
+                limits.barred(name.topic()).keySet()));
     }
 
     private boolean isMovable(PartitionImage partition, boolean moving, boolean avoided) {
@@ -141,6 +158,7 @@ final class Survey {
         if (leaderless > 0) {
             notes.add("Partitions without a leader cannot move: " + leaderless + ".");
         }
+        limits.brokers().values().forEach(reason -> notes.add("Encrypted topics avoid a broker: " + reason + "."));
         if (rates.isBlind() && !partitions.isEmpty()) {
             notes.add(
                     "No write rates are known. With an authorizer, the brokers' principal needs Describe on the topics.");
