@@ -26,6 +26,11 @@ public interface ConfigStore {
         }
     }
 
+    /** Lets later reads see all that other brokers have written so far, also if this broker's server of the store lags. */
+    default CompletableFuture<Void> sync() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** The entity's overrides; empty when it has none. */
     CompletableFuture<Map<String, String>> read(ConfigEntity entity);
 

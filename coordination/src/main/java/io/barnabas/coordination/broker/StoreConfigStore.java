@@ -81,6 +81,11 @@ public final class StoreConfigStore implements ConfigStore {
         return stored(entity, hasExtras(entity)).thenApply(Stored::configs);
     }
 
+    @Override
+    public CompletableFuture<Void> sync() {
+        return store.sync();
+    }
+
     private static boolean hasExtras(ConfigEntity entity) {
         return entity.type().equals(ConfigEntity.TOPICS) || entity.equals(ConfigEntity.defaultBroker());
     }
@@ -98,31 +103,28 @@ public final class StoreConfigStore implements ConfigStore {
 
     @Override
     public CompletableFuture<Map<ConfigEntity, Map<String, String>>> readAll(String type) {
-        CompletableFuture<Set<String>> withExtras =
-                type.equals(ConfigEntity.TOPICS) ? extras.topics() : CompletableFuture.completedFuture(Set.of());
-        return withExtras.thenCompose(topics -> readAll(type, topics));
+        // In this order, no topic is listed without the extras that were created with it.
+        return Futures.orElse(store.children(ConfigZNode.typePath(type)), Code.NO_NODE, List.of())
+                .thenCompose(names -> type.equals(ConfigEntity.TOPICS)
+                        ? extras.topics().thenCompose(withExtras -> readAll(type, names, withExtras))
+                        : readAll(type, names, Set.of(ConfigEntity.DEFAULT)));
     }
 
-    private CompletableFuture<Map<ConfigEntity, Map<String, String>>> readAll(String type, Set<String> withExtras) {
-        return Futures.orElse(store.children(ConfigZNode.typePath(type)), Code.NO_NODE, List.of())
-                .thenCompose(names -> {
-                    Map<ConfigEntity, CompletableFuture<Map<String, String>>> reads = new LinkedHashMap<>();
-                    names.stream()
-                            .sorted()
-                            .map(name -> new ConfigEntity(type + "/" + name))
-                            .forEach(entity -> reads.put(
-                                    entity,
-                                    stored(
-                                                    entity,
-                                                    withExtras.contains(entity.name())
-                                                            || entity.equals(ConfigEntity.defaultBroker()))
-                                            .thenApply(StoreConfigStore::configsAmongAll)));
-                    return Futures.all(reads.values()).thenApply(nothing -> {
-                        Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();
-                        reads.forEach((entity, read) -> all.put(entity, read.join()));
-                        return all;
-                    });
-                });
+    private CompletableFuture<Map<ConfigEntity, Map<String, String>>> readAll(
+            String type, List<String> names, Set<String> withExtras) {
+        Map<ConfigEntity, CompletableFuture<Map<String, String>>> reads = new LinkedHashMap<>();
+        names.stream()
+                .sorted()
+                .map(name -> new ConfigEntity(type + "/" + name))
+                .forEach(entity -> reads.put(
+                        entity,
+                        stored(entity, hasExtras(entity) && withExtras.contains(entity.name()))
+                                .thenApply(StoreConfigStore::configsAmongAll)));
+        return Futures.all(reads.values()).thenApply(nothing -> {
+            Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();
+            reads.forEach((entity, read) -> all.put(entity, read.join()));
+            return all;
+        });
     }
 
     /** A user with invalid data has no credentials. It must not keep the removed password of another one alive. */

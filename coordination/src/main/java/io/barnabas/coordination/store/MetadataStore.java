@@ -156,6 +156,11 @@ public interface MetadataStore extends AutoCloseable {
      */
     CompletableFuture<List<WriteResult>> multi(List<Write> writes);
 
+    /** Lets later reads see all that other clients have written so far. Only a store with several servers can lag. */
+    default CompletableFuture<Void> sync() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** Id of the current session, 0 when there is none. */
     long sessionId();
 

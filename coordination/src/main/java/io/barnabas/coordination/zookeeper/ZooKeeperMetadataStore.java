@@ -194,6 +194,17 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<Void> sync() {
+        return session.send(
+                        "/",
+                        Delivery.REPEATED,
+                        (curator, callback) ->
+                                curator.sync().inBackground(callback).forPath("/"),
+                        event -> checked(event, "/"))
+                .thenApply(event -> null);
+    }
+
+    @Override
     public CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch) {
         return session.send(
                 path,

@@ -308,4 +308,24 @@ class StoreConfigStoreTest {
         store.multi(List.of(Write.setData(path, ConfigZNode.encode(settings), MetadataStore.ANY_VERSION)))
                 .join();
     }
+
+    @Test
+    void shouldNotListANewTopicWithoutItsExtraSettings() {
+        // Given
+        Queue<Runnable> requests = new ArrayDeque<>();
+        MetadataStore slow = server.connect(requests::add, Runnable::run, Runnable::run);
+        Futures.createMissing(store, List.of("/config", "/config/topics")).join();
+        var all = new StoreConfigStore(slow, Time.SYSTEM).readAll("topics");
+
+        // When
+        requests.remove().run();
+        createTopic(new Uuid(1, 1));
+        alter(ConfigEntity.topic("t"), VALIDATED);
+        while (!all.isDone()) {
+            requests.remove().run();
+        }
+
+        // Then
+        assertEquals(VALIDATED, all.join().getOrDefault(ConfigEntity.topic("t"), VALIDATED));
+    }
 }

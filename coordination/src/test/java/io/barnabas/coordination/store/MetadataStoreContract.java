@@ -226,4 +226,12 @@ abstract class MetadataStoreContract {
         assertArrayEquals(bytes("99"), Await.value(last).data());
         assertTrue(sets.stream().allMatch(CompletableFuture::isDone));
     }
+
+    @Test
+    void shouldSeeTheWritesOfAnotherClientAfterASync() {
+        MetadataStore reader = connect();
+        Await.value(connect().multi(List.of(Write.create("/synced", null))));
+        Await.value(reader.sync());
+        assertTrue(Await.value(reader.exists("/synced", null)).isPresent());
+    }
 }

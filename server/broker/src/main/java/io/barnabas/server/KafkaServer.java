@@ -169,8 +169,12 @@ public final class KafkaServer {
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
         LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
         logManager = new LogManager(LogSettings.of(config, config.logDirs()), defaults, threads.logScheduler(), time);
-        overrides.start(
-                (topic, configs) -> threads.scheduler().execute(() -> logManager.updateTopicConfig(topic, configs)));
+        overrides.start((topic, configs) -> threads.scheduler().execute(() -> {
+            // A log that was created while this task waited may have newer settings.
+            if (configs.equals(overrides.apply(topic))) {
+                logManager.updateTopicConfig(topic, configs);
+            }
+        }));
         TieredTopics.throwIfStoredIn(config.logDirs(), overrides);
         logManager.lockLogDirs();
         identity.remember(brokerId, clusterId, logManager.logDirs());

@@ -111,25 +111,22 @@ final class LeaderAndIsrApplier {
     }
 
     private void prepareLogs(LeaderAndIsrRequestData request) {
-        Set<String> newTopics = new HashSet<>();
+        Set<TopicPartition> withoutRole = new HashSet<>();
         for (LeaderAndIsrTopicState topic : request.topicStates()) {
             for (LeaderAndIsrPartitionState state : topic.partitionStates()) {
-                if (partitions.get(topic.topicName(), state.partitionIndex()) == null) {
-                    newTopics.add(topic.topicName());
-                    break;
+                HostedPartition hosted = partitions.get(topic.topicName(), state.partitionIndex());
+                if (hosted == null || hosted.partition().state() instanceof Offline) {
+                    withoutRole.add(new TopicPartition(topic.topicName(), state.partitionIndex()));
                 }
             }
         }
-        request.ungroupedPartitionStates().forEach(state -> newTopics.add(state.topicName()));
-        if (newTopics.isEmpty()) {
-            return;
-        }
+        request.ungroupedPartitionStates()
+                .forEach(state -> withoutRole.add(new TopicPartition(state.topicName(), state.partitionIndex())));
         try {
-            logs.prepare(newTopics);
+            logs.prepare(withoutRole);
         } catch (ApiException e) {
-            // Continue with the last known settings. Changes are applied when the store answers again.
             LOG.warn(
-                    "[Broker id={}] Could not read topic settings. New logs use the last known settings: {}",
+                    "[Broker id={}] Could not read topic settings. New replicas stay offline until then: {}",
                     brokerId,
                     e.getMessage());
         }

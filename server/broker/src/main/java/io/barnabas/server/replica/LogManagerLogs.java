@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,12 +42,23 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
-    public void prepare(Set<String> topics) {
-        overrides.learn(topics);
+    public void prepare(Set<TopicPartition> partitions) {
+        Set<String> topics = partitions.stream()
+                .filter(tp -> !logManager.isLoading(tp) && logManager.getLog(tp).isEmpty())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        if (!topics.isEmpty()) {
+            overrides.learn(topics);
+        }
     }
 
     @Override
     public PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew) {
+        if (overrides.isUnknown(topicPartition.topic())
+                && logManager.getLog(topicPartition).isEmpty()) {
+            // With other settings, the log might store records readable, or delete them too early.
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The settings of its topic could not be read yet");
+        }
         // A log that was open before its topic became tiered knows its true start.
         if (TieredTopics.isTiered(overrides.apply(topicPartition.topic()))
                 && logManager.getLog(topicPartition).isEmpty()) {
@@ -75,6 +87,7 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void setRoomListener(Runnable listener) {
         logManager.setRoomListener(listener);
+        overrides.setRetryListener(listener);
     }
 
     @Override

@@ -46,8 +46,8 @@ public interface PartitionLogs {
     /** Which directories were shut down cleanly before this start. */
     List<LogDirAtStart> atStart();
 
-    /** Reads in advance the settings that are needed to create logs of these topics. May block briefly. */
-    void prepare(Set<String> topics);
+    /** Reads the settings of those partitions that have no log yet. If that fails, they get none. May block briefly. */
+    void prepare(Set<TopicPartition> partitions);
 
     /**
      * The partition's log, created if there is none.
@@ -73,7 +73,7 @@ public interface PartitionLogs {
      */
     default void setSettledListener(Consumer<TopicPartition> listener) {}
 
-    /** Sets the listener for free disk space after logs could not be created. It is called on any thread. Call once. */
+    /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
     default void setRoomListener(Runnable listener) {}
 
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */

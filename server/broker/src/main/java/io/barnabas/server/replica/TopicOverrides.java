@@ -24,6 +24,11 @@ public final class TopicOverrides implements Function<String, Map<String, String
     private final ConfigStore store;
     private final long timeoutMs;
     private final Map<String, Map<String, String>> overrides = new ConcurrentHashMap<>();
+
+    /** The reads that have failed or are late, by topic. */
+    private final Map<String, CompletableFuture<Void>> unknown = new ConcurrentHashMap<>();
+
+    private volatile Runnable retryListener = () -> {};
     private volatile BiConsumer<String, Map<String, String>> onChange = (topic, configs) -> {};
 
     /** @param timeoutMs how long to wait for the store, milliseconds */
@@ -50,6 +55,9 @@ public final class TopicOverrides implements Function<String, Map<String, String
         if (entity.type().equals(ConfigEntity.TOPICS)) {
             overrides.put(entity.name(), configs);
             onChange.accept(entity.name(), configs);
+            if (unknown.remove(entity.name()) != null) {
+                retryListener.run();
+            }
         }
     }
 
@@ -57,7 +65,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
     public CompletableFuture<Void> onMissedChanges() {
         return store.readAll(ConfigEntity.TOPICS)
                 .thenAccept(all -> all.forEach((entity, configs) -> {
-                    if (!configs.equals(overrides.get(entity.name()))) {
+                    if (!configs.equals(overrides.get(entity.name())) || isUnknown(entity.name())) {
                         onConfigChange(entity, configs);
                     }
                 }));
@@ -75,24 +83,57 @@ public final class TopicOverrides implements Function<String, Map<String, String
     }
 
     /**
-     * Reads the overrides of those of these topics that are new to it, all at once. Blocks.
+     * Reads the overrides of topics that are about to get a log, all at once. Blocks. What was seen earlier may belong to a
+     * deleted topic of the same name, and the creation of a topic causes no notification.
      *
-     * @throws ApiException REQUEST_TIMED_OUT when the store does not answer
+     * @throws ApiException REQUEST_TIMED_OUT when the store does not answer. See {@link #isUnknown}
      */
     void learn(Set<String> topics) {
-        Map<String, CompletableFuture<Map<String, String>>> reads = new HashMap<>();
+        // The controller may use a server of the store that is ahead of this broker's.
+        CompletableFuture<Void> synced = store.sync();
+        Map<String, CompletableFuture<Void>> reads = new HashMap<>();
         for (String topic : topics) {
-            if (!overrides.containsKey(topic)) {
-                reads.put(topic, store.read(ConfigEntity.topic(topic)));
-            }
+            unknown.remove(topic);
+            reads.put(
+                    topic,
+                    synced.thenCompose(nothing -> store.read(ConfigEntity.topic(topic)))
+                            .thenAccept(configs -> onRead(topic, configs)));
         }
-        // A change that the listener has received in the meantime is newer.
-        reads.forEach((topic, read) -> overrides.putIfAbsent(topic, await(read)));
+        CompletableFuture<Void> all = CompletableFuture.allOf(reads.values().toArray(CompletableFuture[]::new));
+        try {
+            await(all);
+        } catch (ApiException e) {
+            unknown.putAll(reads);
+            reads.forEach((topic, read) -> read.thenRun(() -> unknown.remove(topic, read)));
+            if (!all.isDone()) {
+                all.whenComplete((nothing, thrown) -> retryListener.run());
+            }
+            throw e;
+        }
     }
 
-    /** The topic was deleted. A new one may have the same name. */
+    /** Runs on the store's thread, so that reads and notifications keep their order. */
+    private void onRead(String topic, Map<String, String> configs) {
+        Map<String, String> before = overrides.put(topic, configs);
+        if (before != null && !before.equals(configs)) {
+            onChange.accept(topic, configs);
+        }
+    }
+
+    /** Whether the last {@link #learn} of the topic has not got its overrides. */
+    boolean isUnknown(String topic) {
+        return unknown.containsKey(topic);
+    }
+
+    /** Sets the listener for the moment when unknown overrides may be readable again. It is called on the store's thread. */
+    void setRetryListener(Runnable listener) {
+        retryListener = listener;
+    }
+
+    /** The topic was deleted. */
     void forget(String topic) {
         overrides.remove(topic);
+        unknown.remove(topic);
     }
 
     private <T> T await(CompletableFuture<T> future) {

@@ -38,7 +38,12 @@ final class LogConfigs {
                 .orElse(defaults);
     }
 
-    void onTopic(String topic, Map<String, String> newOverrides) {
+    /** For a log that has just been added. The lock keeps it from overwriting a later change. */
+    synchronized void update(UnifiedLog log) {
+        log.updateConfig(of(log.topicPartition().topic()));
+    }
+
+    synchronized void onTopic(String topic, Map<String, String> newOverrides) {
         for (UnifiedLog log : logs) {
             if (log.topicPartition().topic().equals(topic)) {
                 log.updateConfig(defaults.withOverrides(newOverrides));
@@ -46,7 +51,7 @@ final class LogConfigs {
         }
     }
 
-    void onDefaults(LogConfig newDefaults) {
+    synchronized void onDefaults(LogConfig newDefaults) {
         defaults = newDefaults;
         for (UnifiedLog log : logs) {
             log.updateConfig(newDefaults.withOverrides(log.config().overrides()));

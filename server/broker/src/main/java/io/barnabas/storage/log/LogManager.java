@@ -212,7 +212,7 @@ public final class LogManager implements AutoCloseable {
             dirs.count(log, logs.put(tp, log));
             offline.remove(tp);
             // The log has missed configuration changes made while it was loading.
-            log.updateConfig(configs.of(tp.topic()));
+            configs.update(log);
         }
 
         @Override
@@ -332,7 +332,7 @@ public final class LogManager implements AutoCloseable {
             log = create(tp);
             dirs.count(log, logs.put(tp, log));
             // The settings may have changed while the log waited for its key.
-            log.updateConfig(configs.of(tp.topic()));
+            configs.update(log);
         }
         try {
             topicId.ifPresent(log::assignTopicId);
@@ -484,6 +484,7 @@ public final class LogManager implements AutoCloseable {
         UnifiedLog present = logs.get(tp);
         UnifiedLog log = futureLogs.promote(tp);
         dirs.count(log, logs.put(tp, log));
+        configs.update(log);
         onReplaced.run();
         if (present != null) {
             cleaning.onMoved(present, log);

@@ -34,8 +34,8 @@ final class FakeLogs implements PartitionLogs {
     }
 
     @Override
-    public void prepare(Set<String> topics) {
-        prepared.addAll(topics);
+    public void prepare(Set<TopicPartition> partitions) {
+        partitions.forEach(partition -> prepared.add(partition.topic()));
     }
 
     @Override

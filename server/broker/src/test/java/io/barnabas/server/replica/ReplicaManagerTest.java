@@ -44,6 +44,20 @@ class ReplicaManagerTest {
     }
 
     @Test
+    void shouldReadTheSettingsAgainForAReplicaThatHasGotNoLog() {
+        // Given
+        broker.logs.broken.add(new TopicPartition("orders", 0));
+        broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 4, List.of(0), 0), (short) 7);
+        broker.logs.prepared.clear();
+
+        // When
+        broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 5, List.of(0), 0), (short) 7);
+
+        // Then
+        assertTrue(broker.logs.prepared.contains("orders"));
+    }
+
+    @Test
     void shouldAnswerByNameInVersionsBeforeTopicIds() {
         // When
         var response =

@@ -58,7 +58,7 @@ public final class SimLogs extends LogManagerLogs {
     }
 
     @Override
-    public void prepare(Set<String> topics) {
+    public void prepare(Set<TopicPartition> partitions) {
         // See overrides().
     }
 
