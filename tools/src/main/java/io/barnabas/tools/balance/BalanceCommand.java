@@ -10,15 +10,12 @@ import io.barnabas.clients.admin.TopicPartitionReplica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
-import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import io.barnabas.tools.reassign.ReassignmentFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -67,11 +64,13 @@ public final class BalanceCommand extends AdminTool {
         options.check(given());
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
             if (options.status) {
-                report.status(admin.describeBalancer(0, CallOptions.DEFAULT).get());
+                report.status(admin.privateCalls()
+                        .describeBalancer(0, CallOptions.DEFAULT)
+                        .get());
             } else if (options.plan) {
                 plan(admin);
             } else {
-                admin.alterBalancer(options.change()).get();
+                admin.privateCalls().alterBalancer(options.change()).get();
                 confirm();
                 if (options.execute || options.drain >= 0) {
                     follow(admin);
@@ -100,8 +99,9 @@ public final class BalanceCommand extends AdminTool {
 
     private static DescribeBalancerResponseData measure(Admin admin, int maxMoves)
             throws ExecutionException, InterruptedException {
-        DescribeBalancerResponseData plan =
-                admin.describeBalancer(maxMoves, CallOptions.DEFAULT).get();
+        DescribeBalancerResponseData plan = admin.privateCalls()
+                .describeBalancer(maxMoves, CallOptions.DEFAULT)
+                .get();
         if (plan.mode().equals("off")) {
             throw new TerseException(
                     "The balancer is switched off, so it plans and moves nothing.",
@@ -191,16 +191,6 @@ public final class BalanceCommand extends AdminTool {
 
     @Override
     protected int failed(Exception failure) {
-        Throwable cause = unwrap(failure);
-        if (cause instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT) {
-            err.println("The balancer did not answer in time."
-                    + (api.getCause() == null ? "" : " " + api.getCause().getMessage()));
-        } else if (cause instanceof NoSuchFileException) {
-            err.println("There is no file " + cause.getMessage() + ".");
-        } else {
-            err.println(cause.getMessage() == null ? cause : cause.getMessage());
-        }
-        hint(cause);
-        return FAILURE;
+        return failedPlainly("The balancer", failure);
     }
 }

@@ -9,7 +9,7 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
-import io.barnabas.tools.Table;
+import io.barnabas.tools.Report;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,20 +18,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Prints the state and the plan of the balancer. */
-final class BalanceReport {
+final class BalanceReport extends Report {
     static final int SHOWN_MOVES = 50;
 
     /** A throttled copy pauses for some seconds at a time, which is not worth a remark. */
     private static final long STALLED_MS = 30_000;
 
-    private final PrintStream out;
-
-    private record Column<R>(String title, Function<R, String> value) {}
-
     private record LogDir(int broker, BalancerLogDir load) {}
 
     BalanceReport(PrintStream out) {
-        this.out = out;
+        super(out);
     }
 
     /** The name of a mode with its meaning. */
@@ -168,23 +164,5 @@ final class BalanceReport {
 
     private static String ids(List<Integer> brokers) {
         return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    private <R> void table(List<R> rows, List<Column<R>> columns) {
-        if (!rows.isEmpty()) {
-            Table<R> table = new Table<>(rows);
-            // Values contain blanks, so columns are two blanks apart.
-            columns.forEach(column -> table.growing(
-                    column.title(), column.title().length() + 1, column.value().andThen(text -> text + " ")));
-            table.toString().lines().map(String::stripTrailing).forEach(out::println);
-        }
-    }
-
-    void sentences(String heading, List<String> sentences) {
-        if (!sentences.isEmpty()) {
-            out.println();
-            out.println(heading + ":");
-            sentences.forEach(sentence -> out.println("  " + sentence));
-        }
     }
 }

@@ -77,7 +77,7 @@ final class ProgressDisplay {
     /** Returns null after a failure that the death of a broker can explain. */
     private static DescribeBalancerResponseData poll(Admin admin) throws ExecutionException, InterruptedException {
         try {
-            return admin.describeBalancer(0, POLL).get();
+            return admin.privateCalls().describeBalancer(0, POLL).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ApiException api
                     && (api.error().retriable() || api.error() == Errors.UNSUPPORTED_VERSION)) {

@@ -14,8 +14,6 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.config.ConfigException;
-import io.barnabas.common.message.AlterBalancerRequestData;
-import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +51,7 @@ public final class Admin implements AutoCloseable {
     private final FeatureCalls features;
     private final DelegationTokenCalls delegationTokens;
     private final AclCalls acls;
-    private final BalancerCalls balancer;
+    private final PrivateCalls privateCalls;
 
     private Admin(AdminLoop loop, NetworkClient client, Backoff retryBackoff, int apiTimeoutMs, int requestTimeoutMs) {
         this.loop = loop;
@@ -61,7 +59,7 @@ public final class Admin implements AutoCloseable {
         Consumer<AdminCall> submit = call -> loop.submit(call, apiTimeoutMs);
         this.topics = new TopicCalls(submit, requestTimeoutMs);
         this.descriptions = new DescribeCalls(submit);
-        this.configs = new ConfigCalls(submit);
+        this.configs = new ConfigCalls(submit, Target.ANY);
         this.acls = new AclCalls(submit);
         this.credentials = new ScramCalls(submit);
         this.quotas = new QuotaCalls(submit);
@@ -82,7 +80,7 @@ public final class Admin implements AutoCloseable {
         };
         this.partitions = new PartitionCalls(submission, requestTimeoutMs);
         this.producers = new ProducerCalls(partitions, submission);
-        this.balancer = new BalancerCalls(submission, descriptions, retryBackoff);
+        this.privateCalls = new PrivateCalls(submission, descriptions, retryBackoff, apiTimeoutMs);
         this.features = new FeatureCalls(submit, requestTimeoutMs);
         CoordinatorCalls coordinators =
                 new CoordinatorCalls(submission, retryBackoff, apiTimeoutMs, CoordinatorCalls.GROUP);
@@ -403,14 +401,9 @@ public final class Admin implements AutoCloseable {
         return reassignments.alterLogDirs(wanted, options.timeoutMs());
     }
 
-    /** Describes the balancer, and plans if {@code maxMoves} is above 0. UNSUPPORTED_VERSION means that no Barnabas broker runs. */
-    public CompletableFuture<DescribeBalancerResponseData> describeBalancer(int maxMoves, CallOptions options) {
-        return balancer.describe(maxMoves, timeoutMs(options.timeoutMs()));
-    }
-
-    /** Changes the balancer. INVALID_REQUEST refuses the change, and UNSUPPORTED_VERSION means that no Barnabas broker runs. */
-    public CompletableFuture<Void> alterBalancer(AlterBalancerRequestData change) {
-        return balancer.alter(change, apiTimeoutMs);
+    /** The calls that Apache's brokers do not have: those of the balancer, of encryption and of erasure. */
+    public PrivateCalls privateCalls() {
+        return privateCalls;
     }
 
     private int timeoutMs(Integer ofCall) {

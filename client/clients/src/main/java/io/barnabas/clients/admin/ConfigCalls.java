@@ -28,12 +28,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Calls about settings. A broker's settings are requested from that broker. All other requests go to any broker. */
+/** Calls about settings. A broker's settings are requested from that broker. */
 final class ConfigCalls {
     private final Consumer<AdminCall> submit;
+    private final Target usual;
 
-    ConfigCalls(Consumer<AdminCall> submit) {
+    /** @param usual the target of the requests that are not about one broker */
+    ConfigCalls(Consumer<AdminCall> submit, Target usual) {
         this.submit = submit;
+        this.usual = usual;
     }
 
     Map<ConfigResource, CompletableFuture<Config>> describe(
@@ -66,7 +69,7 @@ final class ConfigCalls {
         CompletableFuture<List<ConfigResource>> result = new CompletableFuture<>();
         submit.accept(new AdminCall(
                 "listConfigResources",
-                Target.ANY,
+                usual,
                 new Question(
                         ApiKeys.LIST_CONFIG_RESOURCES,
                         version -> new ListConfigResourcesRequestData().setResourceTypes(List.of(type.id())),
@@ -244,7 +247,7 @@ final class ConfigCalls {
                 .setConfigs(configs);
     }
 
-    private static Map<Target, List<ConfigResource>> byTarget(Collection<ConfigResource> resources) {
+    private Map<Target, List<ConfigResource>> byTarget(Collection<ConfigResource> resources) {
         Map<Target, List<ConfigResource>> groups = new HashMap<>();
         for (ConfigResource resource : resources) {
             groups.computeIfAbsent(target(resource), target -> new ArrayList<>())
@@ -253,11 +256,11 @@ final class ConfigCalls {
         return groups;
     }
 
-    private static Target target(ConfigResource resource) {
+    private Target target(ConfigResource resource) {
         boolean ofOneBroker = resource.type() == ConfigResource.Type.BROKER_LOGGER
                 || resource.type() == ConfigResource.Type.BROKER
                         && !resource.name().isEmpty();
-        return ofOneBroker ? new Target.Broker(Integer.parseInt(resource.name())) : Target.ANY;
+        return ofOneBroker ? new Target.Broker(Integer.parseInt(resource.name())) : usual;
     }
 
     private static ConfigResource find(List<ConfigResource> group, byte type, String name) {

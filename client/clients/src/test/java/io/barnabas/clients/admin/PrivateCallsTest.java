@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Broker 0 is the bootstrap server. A broker that serves nothing of the balancer stands for one of Apache's. */
 @Timeout(30)
-class BalancerCallsTest {
+class PrivateCallsTest {
     private final List<FakeBroker> brokers = new ArrayList<>();
     private Admin admin;
 
@@ -63,7 +63,10 @@ class BalancerCallsTest {
     }
 
     private int balancer() throws Exception {
-        return admin.describeBalancer(0, CallOptions.DEFAULT).get().balancerId();
+        return admin.privateCalls()
+                .describeBalancer(0, CallOptions.DEFAULT)
+                .get()
+                .balancerId();
     }
 
     private static ApiException failureOf(CompletableFuture<?> call) {
@@ -114,14 +117,14 @@ class BalancerCallsTest {
         barnabas(1, () -> 0);
         barnabas(2, () -> 0);
 
-        ApiException failure = failureOf(admin.describeBalancer(0, new CallOptions(200)));
+        ApiException failure = failureOf(admin.privateCalls().describeBalancer(0, new CallOptions(200)));
 
         assertEquals(Errors.REQUEST_TIMED_OUT, failure.error());
     }
 
     @Test
     void shouldSayThatTheBalancerNeedsOneOfOurBrokers() {
-        ApiException failure = failureOf(admin.alterBalancer(new AlterBalancerRequestData()));
+        ApiException failure = failureOf(admin.privateCalls().alterBalancer(new AlterBalancerRequestData()));
 
         assertEquals(Errors.UNSUPPORTED_VERSION, failure.error());
         assertEquals("The balancer needs at least one Barnabas broker, and none is running.", failure.getMessage());
@@ -133,7 +136,8 @@ class BalancerCallsTest {
                 .setErrorCode(Errors.INVALID_REQUEST.code())
                 .setErrorMessage("There is no broker " + ((AlterBalancerRequestData) request).drain() + "."));
 
-        ApiException failure = failureOf(admin.alterBalancer(new AlterBalancerRequestData().setDrain(7)));
+        ApiException failure =
+                failureOf(admin.privateCalls().alterBalancer(new AlterBalancerRequestData().setDrain(7)));
 
         assertEquals("There is no broker 7.", failure.getMessage());
     }
