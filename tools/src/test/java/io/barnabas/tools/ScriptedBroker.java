@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** Answers the requests of one connection at a time, and closes the connection after a request without an answer. */
+/** Answers the requests of each connection on a thread of its own, and closes the connection after a request without an answer. */
 public final class ScriptedBroker implements AutoCloseable {
     private final ServerSocket server;
     private final Map<ApiKeys, UnaryOperator<ApiMessage>> answers = new ConcurrentHashMap<>();
@@ -40,6 +40,10 @@ public final class ScriptedBroker implements AutoCloseable {
                         .setMaxVersion(api.latestVersion()))
                 .toList();
         this.answers.put(ApiKeys.API_VERSIONS, request -> new ApiVersionsResponseData().setApiKeys(versions));
+        listen();
+    }
+
+    private void listen() {
         Thread thread = new Thread(this::accept, "scripted-broker");
         thread.setDaemon(true);
         thread.start();
@@ -60,13 +64,12 @@ public final class ScriptedBroker implements AutoCloseable {
     }
 
     private void accept() {
-        while (!server.isClosed()) {
-            try (Socket socket = server.accept()) {
-                socket.setTcpNoDelay(true);
-                talk(socket);
-            } catch (IOException e) {
-                // The client has disconnected, or the test is over.
-            }
+        try (Socket socket = server.accept()) {
+            listen();
+            socket.setTcpNoDelay(true);
+            talk(socket);
+        } catch (IOException e) {
+            // The client has disconnected, or the test is over.
         }
     }
 

@@ -1,0 +1,198 @@
+package io.barnabas.tools.erase;
+
+import static io.barnabas.common.Quantities.bytes;
+import static io.barnabas.common.Quantities.count;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
+import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.erase.Preview.Found;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Prints previews, requests and receipts. */
+final class EraseReport extends Report {
+    /** With more replicas, the end of an erasure has a line per broker. */
+    private static final int MAX_RECEIPTS = 50;
+
+    EraseReport(PrintStream out) {
+        super(out);
+    }
+
+    static List<ErasedReplica> inState(DescribedErasure erasure, String state) {
+        return erasure.replicas().stream()
+                .filter(each -> each.state().equals(state))
+                .toList();
+    }
+
+    void preview(List<Found> found) {
+        List<Found> matching =
+                found.stream().filter(each -> each.sum().records() > 0).toList();
+        List<Found> skipped =
+                found.stream().filter(each -> each.problem() != null).toList();
+        table(
+                matching,
+                List.of(
+                        new Column<>("PARTITION", each -> each.partition().toString()),
+                        new Column<>("RECORDS", each -> count(each.sum().records())),
+                        new Column<>(
+                                "FIRST-OFFSET",
+                                each -> String.valueOf(each.sum().firstOffset())),
+                        new Column<>(
+                                "LAST-OFFSET", each -> String.valueOf(each.sum().lastOffset()))));
+        sentences("Not searched", grouped(skipped, Found::problem, Found::partition));
+        out.println();
+        out.println("Found " + count(sum(found, each -> each.sum().records()), "record")
+                + (matching.isEmpty() ? "" : " in " + count(matching.size(), "partition")) + ". Searched "
+                + bytes(sum(found, each -> each.sum().readBytes()))
+                + " in " + (skipped.isEmpty() ? "" : "only " + count(found.size() - skipped.size()) + " of ")
+                + count(found.size(), "partition") + ".");
+    }
+
+    void list(List<DescribedErasure> erasures) {
+        out.println(count(erasures.size(), "request") + ", "
+                + count(erasures.stream()
+                        .filter(each -> each.state().equals("open"))
+                        .count()) + " open.");
+        table(
+                erasures,
+                List.of(
+                        new Column<>("ID", each -> each.id().toString()),
+                        new Column<>("STATE", DescribedErasure::state),
+                        new Column<>("STORED", each -> time(each.createdMs())),
+                        new Column<>("ENDED", each -> time(each.endedMs())),
+                        new Column<>("BY", DescribedErasure::principal),
+                        new Column<>("KEYS", each -> count(each.keys())),
+                        new Column<>("TOPICS", each -> some(each.topics()))));
+    }
+
+    void status(DescribedErasure erasure) {
+        out.println("Request: " + erasure.id());
+        out.println("State:   " + erasure.state());
+        out.println("Stored:  " + time(erasure.createdMs()) + " by " + erasure.principal());
+        out.println("Ended:   " + time(erasure.endedMs()));
+        out.println("Keys:    " + count(erasure.keys()));
+        out.println("Topics:  " + String.join(", ", erasure.topics()));
+        replicas(erasure);
+        verdict(erasure);
+    }
+
+    void proof(DescribedErasure erasure) {
+        if (erasure.replicas().size() <= MAX_RECEIPTS) {
+            replicas(erasure);
+        } else {
+            brokers(erasure);
+            out.println("--status --id " + erasure.id() + " shows the receipt of each replica.");
+        }
+        verdict(erasure);
+    }
+
+    private static List<ErasedReplica> sorted(DescribedErasure erasure) {
+        return erasure.replicas().stream()
+                .sorted(Comparator.comparing(ErasedReplica::topic)
+                        .thenComparing(ErasedReplica::partition)
+                        .thenComparing(ErasedReplica::brokerId))
+                .toList();
+    }
+
+    private void replicas(DescribedErasure erasure) {
+        boolean ended = !erasure.state().equals("open");
+        table(
+                sorted(erasure),
+                List.of(
+                        new Column<>("PARTITION", EraseReport::partition),
+                        new Column<>("BROKER", each -> String.valueOf(each.brokerId())),
+                        new Column<>("STATE", each -> ended && each.signedMs() < 0 ? "unsigned" : each.state()),
+                        new Column<>(
+                                "BELOW-OFFSET", each -> each.endOffset() < 0 ? "-" : String.valueOf(each.endOffset())),
+                        new Column<>("REMOVED", each -> each.signedMs() < 0 ? "-" : count(each.removedRecords())),
+                        new Column<>("READ-AGAIN", each -> each.signedMs() < 0 ? "-" : bytes(each.readBytes())),
+                        new Column<>("SIGNED", each -> time(each.signedMs()))));
+    }
+
+    private void brokers(DescribedErasure erasure) {
+        List<List<ErasedReplica>> brokers = new ArrayList<>(erasure.replicas().stream()
+                .collect(groupingBy(ErasedReplica::brokerId, TreeMap::new, toList()))
+                .values());
+        table(
+                brokers,
+                List.of(
+                        new Column<>("BROKER", all -> String.valueOf(all.get(0).brokerId())),
+                        new Column<>(
+                                "RECEIPTS",
+                                all -> count(sum(all, each -> each.signedMs() < 0 ? 0 : 1)) + " of "
+                                        + count(all.size())),
+                        new Column<>("REMOVED", all -> count(sum(all, ErasedReplica::removedRecords))),
+                        new Column<>("READ-AGAIN", all -> bytes(sum(all, ErasedReplica::readBytes))),
+                        new Column<>(
+                                "LAST-SIGNED",
+                                all -> time(all.stream()
+                                        .mapToLong(ErasedReplica::signedMs)
+                                        .max()
+                                        .orElse(-1)))));
+    }
+
+    private void verdict(DescribedErasure erasure) {
+        List<ErasedReplica> missing = sorted(erasure).stream()
+                .filter(each -> !each.state().equals("signed"))
+                .toList();
+        String receipts = "Receipts: " + count(erasure.replicas().size() - missing.size()) + " of "
+                + count(erasure.replicas().size()) + ". ";
+        if (erasure.state().equals("open")) {
+            sentences("Open", grouped(missing, EraseReport::advice, EraseReport::partition));
+        }
+        out.println();
+        out.println(receipts
+                + switch (erasure.state()) {
+                    case "done" ->
+                        "The erasure is complete: every replica has read its files again and found none of the keys.";
+                    case "open" ->
+                        "The request stays open, and the brokers go on. Check it with --status --id " + erasure.id();
+                    default -> "The request was abandoned. Replicas without a receipt may still have the records.";
+                });
+    }
+
+    private static String advice(ErasedReplica replica) {
+        return "Broker " + replica.brokerId() + " "
+                + switch (replica.state()) {
+                    case "absent" ->
+                        "is absent. Start it: it erases before it serves. If it is gone for good, destroy its disks"
+                                + " and reassign its replicas.";
+                    case "apache" ->
+                        "runs Apache Kafka, which cannot erase. Replace it with Barnabas, or reassign its replicas.";
+                    case "failing" -> "fails, and tries again: " + replica.problem();
+                    default ->
+                        replica.endOffset() < 0
+                                ? "waits for the end offset, which needs a leader and a committed log."
+                                : "is still working.";
+                };
+    }
+
+    /** A line for each reason, which starts with its partitions. */
+    private static <T> List<String> grouped(List<T> rows, Function<T, String> reason, Function<T, Object> partition) {
+        return rows.stream().collect(groupingBy(reason, TreeMap::new, mapping(partition, toList()))).entrySet().stream()
+                .map(group -> some(group.getValue()) + ": " + group.getKey())
+                .toList();
+    }
+
+    private static String partition(ErasedReplica replica) {
+        return replica.topic() + "-" + replica.partition();
+    }
+
+    private static <T> long sum(List<T> rows, ToLongFunction<T> value) {
+        return rows.stream().mapToLong(value).sum();
+    }
+
+    private static String time(long ms) {
+        return ms < 0 ? "-" : Instant.ofEpochSecond(ms / 1000).toString();
+    }
+}

@@ -1,0 +1,124 @@
+package io.barnabas.tools.erase;
+
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.clients.admin.PrivateCalls;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.clients.admin.TopicPartitionInfo;
+import io.barnabas.common.Node;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.PreviewErasureRequestData;
+import io.barnabas.common.message.PreviewErasureResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.tools.Progress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Counts the records with certain keys in one replica of each partition. */
+final class Preview {
+    private static final int PARTITIONS_AT_A_TIME = 4;
+
+    private final PrivateCalls calls;
+    private final KeyHashes hashes;
+
+    /** Brokers that are not asked again, with the reason. Otherwise each partition would wait for the same time-out. */
+    private final Map<Integer, String> useless = new ConcurrentHashMap<>();
+
+    /**
+     * The result for one partition.
+     *
+     * @param sum the sum of the responses for all its parts
+     * @param problem why no replica could be searched, or null
+     */
+    record Found(TopicPartition partition, PreviewErasureResponseData sum, String problem) {}
+
+    Preview(PrivateCalls calls, KeyHashes hashes) {
+        this.calls = calls;
+        this.hashes = hashes;
+    }
+
+    /** @throws ApiException if a broker refuses the request, as every other would */
+    List<Found> search(List<TopicDescription> topics, Progress progress)
+            throws ExecutionException, InterruptedException {
+        ExecutorService pool = Executors.newFixedThreadPool(PARTITIONS_AT_A_TIME);
+        try {
+            List<Future<Found>> searches = new ArrayList<>();
+            for (TopicDescription topic : topics) {
+                topic.partitions()
+                        .forEach(partition -> searches.add(pool.submit(() -> search(topic.name(), partition))));
+            }
+            List<Found> found = new ArrayList<>();
+            for (Future<Found> search : searches) {
+                progress.show(
+                        "Searching partition " + count(found.size() + 1) + " of " + count(searches.size()) + "...");
+                found.add(search.get());
+            }
+            return found;
+        } finally {
+            pool.shutdownNow();
+            progress.erase();
+        }
+    }
+
+    private Found search(String topic, TopicPartitionInfo info) throws InterruptedException {
+        TopicPartition partition = new TopicPartition(topic, info.partition());
+        // The leader has all records, and a replica in sync has all committed ones.
+        List<Node> replicas = new ArrayList<>(info.replicas());
+        replicas.sort(Comparator.comparing((Node node) -> !node.equals(info.leader()))
+                .thenComparing(node -> !info.isr().contains(node)));
+        List<String> problems = new ArrayList<>();
+        for (Node broker : replicas) {
+            String problem = broker.host().isEmpty() ? "is absent." : useless.get(broker.id());
+            if (problem == null) {
+                try {
+                    return new Found(partition, searchAt(broker.id(), partition), null);
+                } catch (ExecutionException e) {
+                    problem = explain(broker.id(), (ApiException) e.getCause());
+                }
+            }
+            problems.add("Broker " + broker.id() + " " + problem);
+        }
+        return new Found(partition, new PreviewErasureResponseData(), String.join(" ", problems));
+    }
+
+    private String explain(int broker, ApiException failure) {
+        return switch (failure.error()) {
+            case UNSUPPORTED_VERSION -> useless.computeIfAbsent(broker, id -> "runs Apache Kafka.");
+            case REQUEST_TIMED_OUT -> useless.computeIfAbsent(broker, id -> "does not answer.");
+            case NOT_LEADER_OR_FOLLOWER -> "has no usable log.";
+            case TOPIC_AUTHORIZATION_FAILED, INVALID_TOPIC_EXCEPTION, INVALID_REQUEST -> throw failure;
+            default -> "failed: " + failure.getMessage();
+        };
+    }
+
+    private PreviewErasureResponseData searchAt(int broker, TopicPartition partition)
+            throws ExecutionException, InterruptedException {
+        PreviewErasureResponseData sum = new PreviewErasureResponseData().setNextOffset(0);
+        while (sum.nextOffset() >= 0) {
+            PreviewErasureResponseData part = calls.previewErasure(
+                            broker,
+                            new PreviewErasureRequestData()
+                                    .setSecret(hashes.secret())
+                                    .setHashes(hashes.hashes())
+                                    .setTopic(partition.topic())
+                                    .setPartition(partition.partition())
+                                    .setFromOffset(sum.nextOffset()))
+                    .get();
+            sum.setRecords(sum.records() + part.records())
+                    .setFirstOffset(sum.firstOffset() < 0 ? part.firstOffset() : sum.firstOffset())
+                    .setLastOffset(Math.max(sum.lastOffset(), part.lastOffset()))
+                    .setReadBytes(sum.readBytes() + part.readBytes())
+                    .setMovesEnd(part.movesEnd())
+                    .setNextOffset(part.nextOffset());
+        }
+        return sum;
+    }
+}
