@@ -29,6 +29,7 @@ class OptionNamesIT {
             "kafka-console-share-consumer.sh", // Only in Apache Kafka 4.
             "kafka-dev.sh",
             "kafka-doctor.sh",
+            "kafka-encryption.sh",
             "kafka-erase.sh",
             "kafka-groups.sh",
             "kafka-share-groups.sh",

@@ -1,0 +1,196 @@
+package io.barnabas.tools.encryption;
+
+import static io.barnabas.common.Quantities.bytes;
+import static io.barnabas.common.Quantities.count;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.tools.Report;
+import io.barnabas.tools.encryption.Survey.Broker;
+import io.barnabas.tools.encryption.Survey.Kind;
+import io.barnabas.tools.encryption.Survey.Replica;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The differences between a survey and a goal, and whether it is worth waiting for them. */
+final class Remaining {
+    /** In polls. A broker tries again every few seconds, so a problem may be out of date. */
+    private static final int PROBLEM_PATIENCE = 10;
+
+    /** In polls, for what ends by itself. The slowest is the removal of a deleted topic's files, after a minute by default. */
+    private static final int DELAY_PATIENCE = 180;
+
+    /** Each sentence with the partitions that it is about, if any. */
+    private final Map<String, List<TopicPartition>> reasons = new LinkedHashMap<>();
+
+    private int patience;
+    private int workingReplicas;
+    private long workingBytes;
+
+    /** Only what needs an operator. */
+    static Remaining problems(Survey survey, Predicate<String> encrypted) {
+        Remaining remaining = new Remaining();
+        for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            if (broker.answer().masterKeyProblem() != null) {
+                remaining.add(broker, null, ": " + broker.answer().masterKeyProblem(), 0);
+            }
+        }
+        survey.replicas()
+                .forEach(each -> remaining.addTrouble(
+                        each, encrypted.test(each.partition().topic())));
+        return remaining;
+    }
+
+    /**
+     * @param wanted by topic, the setting that all brokers must have learned; null if it is unknown
+     * @param byDefault likewise for the default
+     */
+    static Remaining ofSettings(Survey survey, Function<String, Boolean> wanted, Boolean byDefault) {
+        Remaining remaining = new Remaining();
+        for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            if (byDefault != null && broker.answer().encryptsByDefault() != byDefault) {
+                remaining.add(broker, null, " still has the old default.", DELAY_PATIENCE);
+            }
+        }
+        for (Replica replica : survey.replicas()) {
+            Boolean goal = wanted.apply(replica.partition().topic());
+            EncryptedReplica log = replica.log();
+            if (log != null && goal != null && log.wanted() != goal) {
+                remaining.add(replica.broker(), replica, " still has the old setting.", DELAY_PATIENCE);
+            } else if (!remaining.addTrouble(replica, Boolean.TRUE.equals(goal)) && log != null && !log.settled()) {
+                remaining.addWork(
+                        replica, " is still rewriting.", log.wanted() ? log.plainBytes() : log.encryptedBytes());
+            }
+        }
+        return remaining;
+    }
+
+    /** The goal is that Apache Kafka can open all log directories. */
+    static Remaining ofAnyKey(Survey survey) {
+        Remaining remaining = ofSettings(survey, topic -> false, false);
+        remaining.addUnreachable(survey);
+        for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            if (broker.answer().marked()) {
+                // The mark cannot go while a replica has a problem.
+                boolean stuck = broker.answer().replicas().stream().anyMatch(log -> log.problem() != null);
+                remaining.add(broker, null, " still has the mark that stops Apache Kafka.", stuck ? 0 : DELAY_PATIENCE);
+            }
+        }
+        return remaining;
+    }
+
+    /**
+     * The goal is that no broker needs an older master key.
+     *
+     * @param newest by broker, its answer to RewrapKeys
+     * @param failures by broker, why it has none
+     * @param added the master key that this command has created, or null
+     */
+    static Remaining ofOldKeys(
+            Survey survey, Map<Integer, String> newest, Map<Integer, String> failures, String added) {
+        Remaining remaining = new Remaining();
+        remaining.addUnreachable(survey);
+        for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            String key = newest.get(broker.id());
+            if (key == null
+                    && (broker.answer().marked() || !broker.answer().masterKey().isEmpty())) {
+                remaining.add(
+                        broker,
+                        null,
+                        ": " + failures.getOrDefault(broker.id(), "It came too late for the request."),
+                        0);
+            } else if (key != null && added != null && !key.equals(added)) {
+                remaining.add(
+                        broker, null, " still has " + key + " as its newest master key. Copy the key file to it.", 0);
+            } else if (key != null
+                    && added == null
+                    && Set.copyOf(newest.values()).size() > 1) {
+                remaining.add(
+                        broker,
+                        null,
+                        " has " + key
+                                + " as its newest master key, and other brokers do not. Copy the newest key file to all.",
+                        0);
+            }
+        }
+        for (Replica replica : survey.replicas()) {
+            EncryptedReplica log = replica.log();
+            String key = newest.get(replica.broker().id());
+            // An offline log may have a key that its broker could not even read.
+            boolean safe = log != null
+                    && (log.masterKey().isEmpty()
+                            ? !log.offline()
+                            : log.masterKey().equals(key));
+            if (!safe && !remaining.addTrouble(replica, false) && log != null && key != null) {
+                remaining.addWork(replica, " still needs " + log.masterKey() + ".", 0);
+            }
+        }
+        return remaining;
+    }
+
+    /** Also those without a replica that this client may see. */
+    private void addUnreachable(Survey survey) {
+        survey.brokers(Kind.UNREACHABLE).forEach(broker -> add(broker, null, " does not answer.", DELAY_PATIENCE));
+    }
+
+    /** Returns whether the replica is in trouble. */
+    private boolean addTrouble(Replica replica, boolean encrypted) {
+        Broker broker = replica.broker();
+        if (broker.kind() == Kind.ABSENT) {
+            add(broker, replica, " is absent. Start it, or reassign its replicas.", 0);
+        } else if (broker.kind() == Kind.UNREACHABLE) {
+            add(broker, replica, " does not answer.", DELAY_PATIENCE);
+        } else if (broker.kind() == Kind.APACHE && encrypted) {
+            add(broker, replica, " runs Apache Kafka, and stores the records readable. Reassign its replicas.", 0);
+        } else if (replica.problem() != null) {
+            add(broker, replica, ": " + replica.problem(), PROBLEM_PATIENCE);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void addWork(Replica replica, String text, long bytes) {
+        add(replica.broker(), replica, text, 0);
+        workingReplicas++;
+        workingBytes += bytes;
+    }
+
+    /** @param replica null for a sentence about the whole broker */
+    private void add(Broker broker, Replica replica, String text, int polls) {
+        List<TopicPartition> partitions =
+                reasons.computeIfAbsent("Broker " + broker.id() + text, first -> new ArrayList<>());
+        if (replica != null) {
+            partitions.add(replica.partition());
+        }
+        patience = Math.max(patience, polls);
+    }
+
+    boolean isWorking() {
+        return workingReplicas > 0;
+    }
+
+    /** For how many polls to wait when no replica is working. */
+    int patience() {
+        return patience;
+    }
+
+    String progress() {
+        return isWorking()
+                ? "Left: " + count(workingReplicas, "replica")
+                        + (workingBytes == 0 ? "" : ", " + bytes(workingBytes) + " to rewrite") + "..."
+                : "Waiting for the brokers...";
+    }
+
+    /** Empty if the goal is reached. */
+    List<String> sentences() {
+        return reasons.entrySet().stream()
+                .map(each -> (each.getValue().isEmpty() ? "" : Report.some(each.getValue()) + ": ") + each.getKey())
+                .toList();
+    }
+}
