@@ -121,6 +121,8 @@ if [ "$tools" = all ]; then
   printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
   run_tool kafka-reassign-partitions.sh --list
   run_tool kafka-balance.sh --status
+  run_tool kafka-encryption.sh --status
+  run_tool kafka-erase.sh --topic classes --key classes
   run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions
   run_tool kafka-delete-records.sh --offset-json-file "$work/offsets.json"
   run kafka-producer-perf-test.sh --topic classes --num-records 100 --record-size 10 --throughput -1 \

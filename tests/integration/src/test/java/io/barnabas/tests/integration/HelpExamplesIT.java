@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,9 @@ class HelpExamplesIT {
         registries = new SchemaRegistries(work);
         startZooKeeperWithSasl();
         String sasl = "127.0.0.1:" + Ports.free();
+        Path masterKey = write(work.resolve("master.key"), Base64.getEncoder().encodeToString(new byte[32]));
         cluster.startBroker(
+                "barnabas.encryption.key.file=" + masterKey,
                 "listeners=PLAINTEXT://" + cluster.bootstrap() + ",SASL_PLAINTEXT://" + sasl,
                 "sasl.enabled.mechanisms=PLAIN",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config="
@@ -126,13 +129,14 @@ class HelpExamplesIT {
         zooKeeper.awaitLine("PrepRequestProcessor (sid:0) started", LocalCluster.START_LIMIT);
     }
 
-    /** Creates the topic orders, the group readers and a transactional id. */
+    /** Creates the topics orders and customers, the group readers and a transactional id. */
     private static void createData() throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "shop");
         try (Admin admin = Admin.create(settings);
                 KafkaProducer<String, String> producer =
                         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            admin.createTopics(List.of(new NewTopic("orders", PARTITIONS, (short) 1)))
+            admin.createTopics(List.of(
+                            new NewTopic("orders", PARTITIONS, (short) 1), new NewTopic("customers", 1, (short) 1)))
                     .all()
                     .get();
             producer.initTransactions();
