@@ -1,6 +1,6 @@
 # Alerts for Kafka clusters. The names of the metrics are those of jmx_exporter's Kafka configuration, so most rules also
-# work for Apache Kafka's brokers. Rules for lag, disks, certificates, stored state and the balancer need
-# metrics that only Barnabas has.
+# work for Apache Kafka's brokers. Rules for lag, disks, certificates, stored state, the balancer,
+# encryption and erasure need metrics that only Barnabas has.
 #
 # critical: records cannot be written or read, or will be lost. warning: act today.
 groups:
@@ -91,6 +91,38 @@ groups:
             The partition keeps its old replicas until the new ones are in sync. Check that the brokers of the move run and have
             free space, and that no throttle of your own is below the partition's write rate. To list the moves:
             bin/kafka-balance.sh --bootstrap-server HOST:9092 --status
+
+  - name: kafka-encryption-and-erasure
+    rules:
+      - alert: KafkaLogsWithoutKey
+        expr: kafka_server_encryption_postponedlogs > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Logs that {{ $labels.instance }} keeps offline, mostly for lack of a key: {{ $value }}"
+          description: >-
+            This is no damage, so do not delete the files. Restore the key file, or the access to Vault: the broker tries again
+            every few seconds. To see the reason for each log: bin/kafka-encryption.sh --bootstrap-server HOST:9092 --status
+
+      - alert: KafkaEncryptedTopicExposed
+        expr: max by (job) (kafka_server_encryption_exposedreplicas) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Replicas of encrypted topics on brokers that cannot encrypt: {{ $value }}"
+          description: >-
+            Apache Kafka stores them readable, and Barnabas without a master key keeps them offline. Run these brokers with
+            Barnabas and a master key, or drain them. To list the replicas:
+            bin/kafka-encryption.sh --bootstrap-server HOST:9092 --status
+
+      - alert: KafkaErasureOpen
+        expr: max by (job) (kafka_server_erasure_oldestopenerasurems) / 1000 > 24 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "An erasure has been open for {{ $value | humanizeDuration }}"
+          description: >-
+            Replicas that have not signed may still have the records. Start their brokers, or move the replicas. To list the
+            erasures: bin/kafka-erase.sh --bootstrap-server HOST:9092 --status. With --id ID, it names the replicas.
 
   - name: kafka-disks
     rules:

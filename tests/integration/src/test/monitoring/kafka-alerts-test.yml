@@ -15,6 +15,11 @@ tests:
       - {series: 'kafka_server_sessionexpirelistener_zookeeperexpires_total{job="kafka",instance="b2"}', values: 0+1x60}
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 0+60000x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 0+60000x60}
+      - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 2+0x60}
+      - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 3+0x60}
+      - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 3+0x60}
+      - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 84000000+60000x60}
+      - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 84000000+60000x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.1+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 1+0x60}
@@ -44,6 +49,9 @@ tests:
           - {labels: '{alertname="KafkaZooKeeperSessionLost"}', value: 1}
           - {labels: '{alertname="KafkaStoredStateOutdated"}', value: 1}
           - {labels: '{alertname="KafkaBalancerMoveStalled"}', value: 1}
+          - {labels: '{alertname="KafkaLogsWithoutKey"}', value: 1}
+          - {labels: '{alertname="KafkaEncryptedTopicExposed"}', value: 1}
+          - {labels: '{alertname="KafkaErasureOpen"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
           - {labels: '{alertname="KafkaDiskFull"}', value: 1}
           - {labels: '{alertname="KafkaDiskAlmostFull"}', value: 1}
@@ -71,6 +79,11 @@ tests:
       - {series: 'kafka_server_sessionexpirelistener_zookeeperexpires_total{job="kafka",instance="b2"}', values: 3+0x60}
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 20+0x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 120000+0x60}
+      - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 0+0x60}
+      - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 0+0x60}
+      - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 0+0x60}
+      - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 80000000+60000x60}
+      - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b3"}', values: 80000000+60000x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.9+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 0+0x60}

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ public final class Encryption {
     private final LogManager logs;
     private final LogUpkeep upkeep;
     private final Keyring ring;
+    private final TopicGauges topicGauges;
     /** Logs that had or needed a key, with the settings for which nothing was left to do. */
     private final Map<UnifiedLog, LogConfig> settled = new ConcurrentHashMap<>();
 
@@ -69,6 +71,7 @@ public final class Encryption {
         this.logs = rewrites.logs();
         this.upkeep = logs.upkeep();
         this.ring = ring;
+        this.topicGauges = new TopicGauges(metrics);
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
         this.refreshedNs = retriedNs - REFRESH_NS;
         upkeep.keys().use(ring);
@@ -138,6 +141,10 @@ public final class Encryption {
             if (queue.isEmpty() && queue.addAll(due)) {
                 rewrites.execute(this::step);
             }
+            topicGauges.show(logs.allLogs().stream()
+                    .filter(log -> log.config().encrypted())
+                    .collect(Collectors.toMap(
+                            log -> log.topicPartition().topic(), this::isSettled, Boolean::logicalAnd)));
         }
         unmark();
     }

@@ -112,6 +112,7 @@ class MBeansIT {
             new Omission("Apache keeps no reserve of file descriptors.", "type=FileDescriptors,name=RefusalsPerSec"),
             new Omission("Apache does not measure the age of its ACLs and settings.", "type=StoredState,name=AgeMs"),
             new Omission("Apache has no balancer.", "type=Balancer,"),
+            new Omission("Apache neither encrypts nor erases.", "type=Encryption,", "type=Erasure,"),
             new Omission("The memory for requests is always limited.", "name=MemoryPoolAvailable Value"),
             new Omission("The number of metrics.", "type=kafka-metrics-count count"),
             new Omission(
