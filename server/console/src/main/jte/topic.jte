@@ -1,3 +1,4 @@
+@import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.topics.TopicPage.Topic
 @param Frame frame
@@ -18,12 +19,20 @@
         <div><dt>Rate</dt><dd>${page.total().rate()}<small>in the last minute</small></dd></div>
         <div><dt>Size</dt><dd>${page.total().size()}<small>${page.total().sizeOfReplicas()} with all replicas</small></dd></div>
       @endif
+      <div><dt>Encrypted</dt><dd>${page.encryption().state().name().toLowerCase(java.util.Locale.ROOT)}<small>on the brokers' disks</small></dd></div>
     </dl>
     @if(page.tolerance().problem() != null)
       <article class="${page.tolerance().problem().isSevere() ? "problem bad" : "problem"}">
         <h3>${page.tolerance().problem().title()}</h3>
         <p>${page.tolerance().problem().explanation()}</p>
         <pre class="command"><code>${page.tolerance().problem().command()}</code></pre>
+      </article>
+    @endif
+    @if(!page.encryption().unsettled().isEmpty())
+      <article class="problem">
+        <h3>Encryption is not settled on ${Format.count(page.encryption().unsettled().size(), "replica")}</h3>
+        @template.replicanotes(notes = page.encryption().unsettled())
+        <pre class="command"><code>${page.commands().of("kafka-encryption", "--status --topic " + page.name())}</code></pre>
       </article>
     @endif
     <p><a href="/actions?topic=${page.name()}">Produce a message, or change, empty or delete this topic</a></p>

@@ -1,3 +1,4 @@
+@import io.barnabas.console.cluster.TopicEncryption.State
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.topics.TopicsPage.Topics
 @param Frame frame
@@ -28,6 +29,11 @@
         <tr>
           <td>
             <a href="${topic.address()}">${topic.name()}</a>
+            @if(topic.encrypted() == State.YES)
+              <mark class="good">encrypted</mark>
+            @elseif(topic.encrypted() == State.PARTLY)
+              <mark>partly encrypted</mark>
+            @endif
             @if(topic.health().leaderless() > 0)
               <mark class="bad">${topic.health().leaderless()} without a leader</mark>
             @endif

@@ -32,7 +32,7 @@ final class TopicAlteration {
     private static final byte DELETE = 1;
     private static final int MAX_VALUE_IN_TITLE = 100;
 
-    /** The settings that can destroy messages. */
+    /** The settings that can destroy messages, or expose them. */
     private static final Map<String, String> WARNINGS = Map.of(
             "retention.ms", "A shorter time deletes the older messages for good.",
             "retention.bytes", "A smaller size deletes the oldest messages of each partition for good.",
@@ -42,7 +42,9 @@ final class TopicAlteration {
             "min.compaction.lag.ms", "A shorter time lets compaction delete replaced messages sooner.",
             "max.compaction.lag.ms", "A shorter time makes compaction delete replaced messages sooner.",
             "min.insync.replicas", "With fewer replicas, the failure of a broker can lose acknowledged messages.",
-            "unclean.leader.election.enable", "With true, an election can lose acknowledged messages.");
+            "unclean.leader.election.enable", "With true, an election can lose acknowledged messages.",
+            "barnabas.encryption",
+                    "With false, the brokers decrypt all messages of the topic on their disks. An empty value does the same, unless the cluster encrypts by default.");
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;

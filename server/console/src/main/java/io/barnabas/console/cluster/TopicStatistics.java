@@ -15,19 +15,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads how much topics hold, and how fast they grow. It keeps nothing between two calls: the rate is the distance from the
- * first record of the last minute to the end. Thread-safe.
+ * Reads how much topics hold, how fast they grow, and whether they are encrypted. It keeps nothing between two calls: the rate is
+ * the distance from the first record of the last minute to the end. Thread-safe.
  */
 public final class TopicStatistics {
     private static final int WINDOW_S = 60;
 
     private final PartitionOffsets offsets;
     private final ReplicaSizes sizes;
+    private final EncryptionClient encryption;
     private final Time time;
 
-    public TopicStatistics(PartitionOffsets offsets, ReplicaSizes sizes, Time time) {
+    public TopicStatistics(PartitionOffsets offsets, ReplicaSizes sizes, EncryptionClient encryption, Time time) {
         this.offsets = offsets;
         this.sizes = sizes;
+        this.encryption = encryption;
         this.time = time;
     }
 
@@ -107,5 +109,11 @@ public final class TopicStatistics {
         Map<String, Content> sums = new HashMap<>();
         read(topics).forEach((partition, content) -> sums.merge(partition.topic(), content, Content::plus));
         return sums;
+    }
+
+    /** By the name of the topic. It blocks like {@link #read}. */
+    public Map<String, TopicEncryption> readEncryption(Collection<TopicImage> topics) {
+        return TopicEncryption.of(
+                topics, encryption.read(topics.stream().map(TopicImage::name).toList()));
     }
 }

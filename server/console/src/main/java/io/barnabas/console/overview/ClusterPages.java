@@ -6,6 +6,7 @@ import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.erasures.ErasuresPage;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.history.GraphsPage;
 import io.barnabas.console.history.History;
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
 /** The pages about the cluster as a whole, and the history that they show. */
 public final class ClusterPages implements AutoCloseable {
     private final BalancerClient balancer;
+    /** Its requests wait for ZooKeeper. They must not delay those of the other pages. */
+    private final BrokerClient forErasures;
+
     private final Sampler sampler;
     private final Map<String, Page> pages;
 
@@ -38,6 +42,7 @@ public final class ClusterPages implements AutoCloseable {
         ReplicaSizes sizes = new ReplicaSizes(brokers, broker.broker().metadataCache()::image);
         TopicSettings settings = new TopicSettings(brokers, broker.brokerId());
         this.balancer = new BalancerClient(id -> broker.broker().openLink(id, "console"), broker.brokerId());
+        this.forErasures = new BrokerClient(id -> broker.broker().openLink(id, "console"));
         Supplier<Commands> commands = () -> Commands.of(
                 broker.config().listeners(),
                 broker.broker().metadataCache().image().brokers().get(broker.brokerId()));
@@ -45,6 +50,8 @@ public final class ClusterPages implements AutoCloseable {
                 Section.OVERVIEW.path(),
                         new OverviewPage(broker, brokers, balancer, disks, settings, groups, history, templates),
                 Section.BALANCE.path(), new BalancePage(balancer, commands, broker.brokerId(), templates),
+                Section.ERASURES.path(),
+                        new ErasuresPage(forErasures, commands, broker.time(), broker.brokerId(), templates),
                 Section.GRAPHS.path(), new GraphsPage(broker.brokerId(), history, templates),
                 Section.BROKERS.path(), new BrokersPage(broker, brokers, balancer, disks, sizes, templates));
         this.sampler = new Sampler(broker, brokers, offsets, groups, history);
@@ -56,10 +63,11 @@ public final class ClusterPages implements AutoCloseable {
         return pages;
     }
 
-    /** Ends the history, and closes the links to the balancer. */
+    /** Ends the history, and closes the links of its own. */
     @Override
     public void close() {
         sampler.close();
         balancer.close();
+        forErasures.close();
     }
 }

@@ -8,6 +8,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
+import io.barnabas.console.cluster.EncryptionClient;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
@@ -38,6 +39,7 @@ public final class OverviewPage implements Page {
 
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
+    private final EncryptionProblems encryption;
     private final BalancerClient balancer;
     private final Disks disks;
     private final TopicSettings settings;
@@ -66,6 +68,8 @@ public final class OverviewPage implements Page {
             Templates templates) {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
+        this.encryption = new EncryptionProblems(
+                new EncryptionClient(brokers, broker.broker().metadataCache()::image), broker.metrics());
         this.balancer = balancer;
         this.disks = disks;
         this.settings = settings;
@@ -134,6 +138,8 @@ public final class OverviewPage implements Page {
                             + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
                     "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
         }
+        // First, because a missing key is the cause of partitions without a leader.
+        problems.addAll(encryption.find(survey, commands, user::maySeeTopic));
         problems.addAll(PartitionProblems.find(
                 metadata,
                 survey,

@@ -8,6 +8,7 @@ public enum Section {
     GRAPHS("Graphs", "/graphs"),
     BROKERS("Brokers", "/brokers"),
     BALANCE("Balance", "/balance"),
+    ERASURES("Erasures", "/erasures"),
     SETTINGS("Settings", "/settings"),
     SCHEMAS("Schemas", "/schemas"),
     CONNECTORS("Connectors", "/connectors"),

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.TopicEncryption;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.cluster.TopicStatistics;
@@ -106,6 +107,8 @@ public final class TopicPage implements Page {
             int partitionCount,
             int replicas,
             FaultTolerance tolerance,
+            TopicEncryption encryption,
+            Commands commands,
             Total total,
             GroupTable.Readers readers,
             Graph rates,
@@ -128,11 +131,8 @@ public final class TopicPage implements Page {
                 ? settings.ask(name).join()
                 : null;
         Map<TopicPartition, Content> contents = statistics.read(List.of(topic));
-        FaultTolerance tolerance = new FaultTolerance(
-                topic,
-                image,
-                minInSync(all),
-                Commands.of(listeners, image.brokers().get(brokerId)));
+        Commands commands = Commands.of(listeners, image.brokers().get(brokerId));
+        FaultTolerance tolerance = new FaultTolerance(topic, image, minInSync(all), commands);
         GroupTable.Readers readers = groups.readers(name, user);
         List<String> ids = readers.rows().stream().map(GroupTable.Row::id).toList();
         Topic page = new Topic(
@@ -142,6 +142,8 @@ public final class TopicPage implements Page {
                 topic.partitionCount(),
                 replicas(topic),
                 tolerance,
+                statistics.readEncryption(List.of(topic)).get(name),
+                commands,
                 contents.values().stream()
                         .reduce(Content::plus)
                         .map(TopicPage::total)

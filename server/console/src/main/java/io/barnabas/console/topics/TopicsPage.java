@@ -2,6 +2,7 @@ package io.barnabas.console.topics;
 
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.ReplicaSizes;
+import io.barnabas.console.cluster.TopicEncryption;
 import io.barnabas.console.cluster.TopicStatistics;
 import io.barnabas.console.cluster.TopicStatistics.Content;
 import io.barnabas.console.page.Address;
@@ -62,6 +63,7 @@ public final class TopicsPage implements Page {
             int partitions,
             int replicas,
             PartitionHealth health,
+            TopicEncryption.State encrypted,
             String size,
             String records,
             String rate) {}
@@ -146,6 +148,7 @@ public final class TopicsPage implements Page {
 
     private Slice<TopicRow> rows(MetadataImage image, Slice<TopicImage> topics) {
         Map<String, Content> contents = statistics.readSums(topics.rows());
+        Map<String, TopicEncryption> encryption = statistics.readEncryption(topics.rows());
         return topics.map(topic -> {
             Content content = contents.get(topic.name());
             return new TopicRow(
@@ -154,6 +157,7 @@ public final class TopicsPage implements Page {
                     topic.partitionCount(),
                     TopicPage.replicas(topic),
                     PartitionHealth.of(topic, image),
+                    encryption.get(topic.name()).state(),
                     content == null ? "" : Format.bytes(content.bytesOfReplicas()),
                     content == null ? "" : Format.count(content.records()),
                     content == null ? "" : Format.rate(content.recordsPerSecond()));

@@ -194,6 +194,16 @@ class ChangesTest {
     }
 
     @Test
+    void shouldWarnBeforeItDecryptsATopic() {
+        String page = Html.of(
+                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
+                        .get("/actions/setting")
+                        .show(Html.request("topic", "orders", "setting", "barnabas.encryption"), user));
+
+        assertTrue(page.contains("the brokers decrypt all messages"), page);
+    }
+
+    @Test
     void shouldSendOnlyExactCopies() {
         Header[] many = new Header[101];
         Arrays.fill(many, new Header("a", null));

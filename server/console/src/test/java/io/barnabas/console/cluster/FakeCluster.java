@@ -5,6 +5,8 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.DescribeEncryptionRequestData;
+import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeGroupsRequestData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -77,6 +79,9 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
     public final Map<TopicPartition, long[]> logs = new HashMap<>();
     /** Whether the brokers announce the APIs of Kafka 4's groups. The test must then {@link #answer} them. */
     public boolean hasKafka4Groups;
+
+    /** The brokers that run Barnabas, with their logs. The others do not know DescribeEncryption. */
+    public final Map<Integer, DescribeEncryptionResponseData> encryption = new HashMap<>();
 
     private final List<UpdateMetadataBroker> live;
     private final Map<String, Group> byId = new TreeMap<>();
@@ -192,12 +197,24 @@ public final class FakeCluster implements IntFunction<BrokerLink> {
     private ApiMessage respond(int brokerId, ApiMessage request) {
         if (answers.containsKey(request.getClass())) {
             return answers.get(request.getClass()).apply(request);
-        } else if (request instanceof ApiVersionsRequestData) {
+        } else if (request instanceof DescribeEncryptionRequestData describe) {
+            DescribeEncryptionResponseData all = encryption.get(brokerId);
+            return new DescribeEncryptionResponseData()
+                    .setErrorCode(all.errorCode())
+                    .setMasterKeyProblem(all.masterKeyProblem())
+                    .setReplicas(all.replicas().stream()
+                            .filter(log -> describe.topics().contains(log.topic()))
+                            .toList());
+        } else if (request instanceof ApiVersionsRequestData asked) {
+            boolean own = encryption.containsKey(brokerId)
+                    && asked.clientSoftwareName().equals(ApiKeys.OWN_CLIENT_SOFTWARE);
             return new ApiVersionsResponseData()
                     .setApiKeys(Arrays.stream(ApiKeys.values())
                             .filter(api -> KAFKA_4.contains(api)
                                     ? hasKafka4Groups
-                                    : ApiKeys.zkBrokerApis().contains(api))
+                                    : api.isPrivate()
+                                            ? own
+                                            : ApiKeys.zkBrokerApis().contains(api))
                             .map(api -> new ApiVersionsResponseData.ApiVersion()
                                     .setApiKey(api.id)
                                     .setMaxVersion(api.latestVersion()))

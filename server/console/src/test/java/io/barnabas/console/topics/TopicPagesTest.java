@@ -10,6 +10,8 @@ import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import io.barnabas.common.message.DescribeEncryptionResponseData;
+import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
 import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
 import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
@@ -17,8 +19,10 @@ import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsRes
 import io.barnabas.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.EncryptionClient;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
@@ -43,7 +47,8 @@ class TopicPagesTest {
 
     private final FakeCluster cluster = new FakeCluster(1, 2, 3);
     private final ReplicaSizes sizes = new ReplicaSizes(cluster.brokers, cluster.metadata::image);
-    private final TopicStatistics statistics = new TopicStatistics(cluster.offsets, sizes, Time.SYSTEM);
+    private final TopicStatistics statistics = new TopicStatistics(
+            cluster.offsets, sizes, new EncryptionClient(cluster.brokers, cluster.metadata::image), Time.SYSTEM);
 
     TopicPagesTest() {
         cluster.answer(DescribeLogDirsRequestData.class, this::sizes);
@@ -173,5 +178,84 @@ class TopicPagesTest {
         assertTrue(html.contains("0 broker failures") && html.contains("without 9"), html);
         assertTrue(html.contains("retention.ms") && html.contains("this topic"), html);
         assertTrue(html.contains("2 kB") && html.contains("6 kB with all replicas"), html);
+    }
+
+    private static EncryptedReplica log(String topic, boolean wanted) {
+        return new EncryptedReplica()
+                .setTopic(topic)
+                .setWanted(wanted)
+                .setMasterKey(wanted ? "file:1" : "")
+                .setSettled(true);
+    }
+
+    private void runBarnabas(int brokerId, EncryptedReplica... logs) {
+        cluster.encryption.put(brokerId, new DescribeEncryptionResponseData().setReplicas(List.of(logs)));
+    }
+
+    private void assertShows(String topic, String... parts) {
+        String text = Html.visible(page().show(Html.request("name", topic), ADMIN));
+        Arrays.stream(parts).forEach(part -> assertTrue(text.contains(part), text));
+    }
+
+    @Test
+    void shouldCallATopicEncryptedOnlyIfNoReplicaIsKnownToBeReadable() {
+        // Given
+        cluster.topic("a", List.of(1, 2)).topic("b", List.of(1, 3)).topic("c", List.of(1));
+        cluster.topic("d", List.of(1)).topic("e", List.of(1, 3)).topic("f", List.of(1, 2));
+        runBarnabas(
+                1,
+                log("a", true),
+                log("b", true),
+                log("c", true).setSettled(false).setPlainBytes(1),
+                log("d", false).setSettled(false).setMasterKey("file:1"),
+                log("e", false),
+                log("f", true));
+        runBarnabas(2, log("a", true), log("f", false));
+
+        // When
+        String text = list(ADMIN).replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+
+        // Then
+        List.of(" a encrypted", " b partly", " c partly", " d partly", " e 2", " f partly")
+                .forEach(row -> assertTrue(text.contains(row), text));
+    }
+
+    @Test
+    void shouldSayWhyReplicasAreNotSettled() {
+        // Given
+        answerSettings();
+        cluster.topic("orders", List.of(1, 2, 3, 4), List.of(1, 2));
+        runBarnabas(
+                1,
+                log("orders", true),
+                log("orders", true).setPartition(1).setSettled(false).setPlainBytes(500));
+        runBarnabas(2, log("orders", true).setSettled(false).setOffline(true).setProblem("The key is missing."));
+
+        // Then
+        assertShows(
+                "orders",
+                "Encrypted partly",
+                "not settled on 5 replicas",
+                "orders-0 2 It is offline. The key is missing.",
+                "orders-0 3 The broker runs Apache Kafka",
+                "orders-0 4 The broker does not answer.",
+                "orders-1 1 The broker has 500 B left to encrypt.",
+                "orders-1 2 The broker has no open log",
+                "--status --topic orders");
+    }
+
+    @Test
+    void shouldNotCallATopicPlainWithoutAnAnswer() {
+        // Given
+        answerSettings();
+        cluster.topic("refused", List.of(2)).topic("plain", List.of(1, 3, 4));
+        runBarnabas(1, log("plain", false));
+        cluster.encryption.put(
+                2, new DescribeEncryptionResponseData().setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code()));
+
+        // Then
+        assertShows("refused", "Encrypted unknown");
+        assertShows("plain", "Encrypted no");
+        assertFalse(topic(ADMIN, "plain").contains("not settled"));
     }
 }

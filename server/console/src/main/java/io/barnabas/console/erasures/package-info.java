@@ -1,0 +1,2 @@
+/** The page with the requests to erase keys. */
+package io.barnabas.console.erasures;
