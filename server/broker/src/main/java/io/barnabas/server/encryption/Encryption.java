@@ -1,6 +1,5 @@
 package io.barnabas.server.encryption;
 
-import java.util.HashMap;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
@@ -23,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -151,7 +151,8 @@ public final class Encryption {
 
     private void retry() {
         try {
-            boolean failing = masterKeyProblem != null || !upkeep.keys().refused().isEmpty();
+            boolean failing =
+                    masterKeyProblem != null || !upkeep.keys().refused().isEmpty();
             if (ring.hasMasterKey() && (failing || rewrites.time().nanoseconds() - refreshedNs >= REFRESH_NS)) {
                 refreshedNs = rewrites.time().nanoseconds();
                 refresh();
@@ -246,12 +247,12 @@ public final class Encryption {
         Map<TopicPartition, String> offline = new HashMap<>(upkeep.keys().refused());
         offline.putAll(upkeep.postponed());
         offline.forEach((partition, reason) -> replicas.put(
-                        partition,
-                        new EncryptedReplica()
-                                .setWanted(upkeep.config(partition.topic()).encrypted())
-                                .setOffline(true)
-                                .setMasterKey(upkeep.masterKeyOfPostponed(partition))
-                                .setProblem(reason)));
+                partition,
+                new EncryptedReplica()
+                        .setWanted(upkeep.config(partition.topic()).encrypted())
+                        .setOffline(true)
+                        .setMasterKey(upkeep.masterKeyOfPostponed(partition))
+                        .setProblem(reason)));
         logs.allLogs().stream()
                 .filter(log -> wanted.test(log.topicPartition().topic()))
                 .forEach(log -> replicas.put(log.topicPartition(), describe(log)));

@@ -136,7 +136,9 @@ class EncryptedLogTest {
         assertThrows(
                 ApiException.class, () -> logs.manager.getOrCreateLog(new TopicPartition("new", 0), Optional.empty()));
         assertFalse(Files.exists(logs.root.resolve("new-0")));
-        assertEquals(Set.of(new TopicPartition("new", 0)), logs.manager.upkeep().keys().refused().keySet());
+        assertEquals(
+                Set.of(new TopicPartition("new", 0)),
+                logs.manager.upkeep().keys().refused().keySet());
     }
 
     @Test
