@@ -277,7 +277,7 @@ class MutationsTest {
                 return Map.of("offsets.commit.required.acks", "1");
             }
         };
-        Mutations.expect("CommittedOffsetsSurvive", hooks, 17);
+        Mutations.expect("CommittedOffsetsSurvive", hooks, 121);
     }
 
     @Test
