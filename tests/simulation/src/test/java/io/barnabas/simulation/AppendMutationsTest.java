@@ -108,16 +108,16 @@ class AppendMutationsTest {
         Mutations.expect("Liveness", new StuckAfterAnError());
     }
 
-    /** After an error in an append, the producers of that partition wait until the broker is restarted. */
+    /**
+     * After an error in an append, the producers of that partition get no answer. It outlasts restarts and new leaders, because
+     * few seeds have neither.
+     */
     private static final class StuckAfterAnError implements Hooks {
-        private final Set<Replica> stuck = new HashSet<>();
-
-        private record Replica(int brokerId, TopicPartition partition) {}
+        private final Set<TopicPartition> stuck = new HashSet<>();
 
         @Override
         public RequestHandlers handlers(int brokerId, RequestHandlers handlers) {
-            return BrokenHandler.onlyIf(
-                    handlers, ApiKeys.PRODUCE, request -> !stuck.contains(new Replica(brokerId, partition(request))));
+            return BrokenHandler.onlyIf(handlers, ApiKeys.PRODUCE, request -> !stuck.contains(partition(request)));
         }
 
         private static TopicPartition partition(ApiMessage request) {
@@ -127,15 +127,13 @@ class AppendMutationsTest {
 
         @Override
         public PartitionLog log(int brokerId, WatchedLog real) {
-            Replica replica = new Replica(brokerId, real.files().topicPartition());
-            stuck.remove(replica);
             return new BrokenLog(real) {
                 @Override
                 public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
                     try {
                         return log.appendAsLeader(records, leaderEpoch, context);
                     } catch (LinkageError e) {
-                        stuck.add(replica);
+                        stuck.add(real.files().topicPartition());
                         throw e;
                     }
                 }
