@@ -68,7 +68,7 @@ public final class ClusterAdmin implements AutoCloseable {
         create(new NewTopic(topic, byPartition), assignment.get(0).size());
     }
 
-    private void create(NewTopic topic, int replicas) {
+    void create(NewTopic topic, int replicas) {
         try {
             get(admin.createTopics(Set.of(topic)).all());
         } catch (IllegalStateException e) {

@@ -179,6 +179,35 @@ class SecurityIT {
         }
     }
 
+    @Test
+    void shouldEraseOnlyForAUserWhoMayDelete() throws Exception {
+        // Given
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(Set.of(new NewTopic("people", 1, (short) 1)))
+                    .all()
+                    .get();
+        }
+        Events.write(cluster.bootstrap(), "people", 0, 17, "none");
+        allowAlice("--topic people --operation Read --operation Write");
+        Path settings = Installation.write(
+                work.resolve("alice.properties"),
+                "security.protocol=SASL_PLAINTEXT",
+                "sasl.mechanism=SCRAM-SHA-256",
+                "sasl.jaas.config=" + TestSecurity.jaas("SCRAM-SHA-256", "alice"));
+        String[] erase = ("--bootstrap-server 127.0.0.1:" + SASL_PLAINTEXT + " --command-config " + settings
+                        + " --topic people --key key-3 --execute")
+                .split(" ");
+
+        // When, then
+        KeyedCluster.expect(1, Installation.start(work, "kafka-erase.sh", erase), "needs Delete on the topic people");
+        Events.assertHolds(cluster.bootstrap(), "people", 17);
+
+        // When, then
+        allowAlice("--topic people --operation Delete");
+        KeyedCluster.expect(0, Installation.start(work, "kafka-erase.sh", erase));
+        assertEquals(16, Events.read(cluster.bootstrap(), "people").get(0).size());
+    }
+
     private static void allowAlice(String what) {
         RunningProcess added = cluster.tool("kafka-acls.sh", ("--add --allow-principal User:alice " + what).split(" "));
         assertEquals(0, added.awaitExit(LIMIT), added::transcript);
