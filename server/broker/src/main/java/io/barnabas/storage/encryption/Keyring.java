@@ -78,10 +78,12 @@ public final class Keyring {
 
     /** The key for a partition that has none. */
     public TopicKey forNewLog(String topic) {
-        return find(topic, known -> true, () -> {
+        TopicKey found = find(topic, known -> true, () -> {
             byte[] key = KeyWrap.newKey(random);
             return new TopicKey(key, call("", each -> each.wrap(key)), random);
         });
+        // A rotation leaves out a key that no log has, and its master key may be deleted by now.
+        return newest.isEmpty() ? found : rewrap(topic, found);
     }
 
     /** The same key, wrapped by the newest master key. */

@@ -157,6 +157,16 @@ class EncryptedLogTest {
     }
 
     @Test
+    void shouldGiveANewLogNoKeyThatNeedsAnOldMasterKey() throws IOException {
+        logs.append(1, "a");
+        logs.manager.asyncDelete(TP);
+        logs.master.rotate();
+        logs.manager.upkeep().keys().ring().refresh();
+
+        assertEquals("test:2", logs.log().encryption().masterKey());
+    }
+
+    @Test
     void shouldRewriteInBothDirections() throws IOException {
         logs.append(30, "a");
         logs.log().truncateTo(logs.log().logSegments().get(2).baseOffset());
