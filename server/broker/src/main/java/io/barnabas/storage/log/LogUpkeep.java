@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -130,10 +131,12 @@ public final class LogUpkeep {
                 TopicPartition tp = LogFileNames.partition(
                                 directory.getFileName().toString())
                         .orElseThrow();
+                // Nobody would take a new key away again, and the mark would stay with it.
+                boolean hasKey = Files.exists(directory.resolve(TopicKeyFile.NAME));
                 LogLoader loader = new LogLoader(
                         contexts.apply(dir, tp),
                         directory,
-                        configs.of(topic),
+                        configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(hasKey))),
                         new LogLoader.Checkpoint(0, 0, 0, false));
                 try {
                     UnifiedLog log = loader.load();

@@ -189,6 +189,16 @@ class EncryptedLogTest {
     }
 
     @Test
+    void shouldGiveAStrayDirectoryNoKeyThatWouldKeepTheMark() throws IOException {
+        Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
+
+        logs.manager.upkeep().sweep(TP.topic(), stray -> {});
+        logs.manager.upkeep().unmarkIfUnused();
+
+        assertFalse(logs.manager.upkeep().keys().isMarked());
+    }
+
+    @Test
     void shouldCompleteAnInterruptedSwap() throws IOException {
         logs.append(30, "a");
         List<LogSegment> group = logs.log().logSegments().subList(0, 2);
