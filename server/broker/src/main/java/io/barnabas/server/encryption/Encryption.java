@@ -139,6 +139,7 @@ public final class Encryption {
                     .filter(log -> attempt(log, log.encryption()::updateKey))
                     .toList();
             if (queue.isEmpty() && queue.addAll(due)) {
+                deleteOldCopies(due);
                 rewrites.execute(this::step);
             }
             topicGauges.show(logs.allLogs().stream()
@@ -147,6 +148,17 @@ public final class Encryption {
                             log -> log.topicPartition().topic(), this::isSettled, Boolean::logicalAnd)));
         }
         unmark();
+    }
+
+    /** They may be readable, or need an old master key. */
+    private void deleteOldCopies(List<UnifiedLog> due) {
+        try {
+            upkeep.deleteOldCopies(due.stream().map(UnifiedLog::topicPartition).collect(Collectors.toSet()));
+        } catch (IOException e) {
+            LOG.warn(
+                    "The copy of an interrupted move may have readable records, and cannot be deleted: {}",
+                    e.toString());
+        }
     }
 
     private void retry() {
@@ -202,7 +214,7 @@ public final class Encryption {
             }
             if (rewrites.rewriter().recode(log)) {
                 queue.add(log);
-            } else {
+            } else if (!config.encrypted() || !upkeep.hasPlainCopy(log.topicPartition())) {
                 settled.put(log, config);
                 problems.remove(log);
             }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -106,6 +107,22 @@ public final class LogUpkeep {
     /** Whether a log of the partition is being loaded or copied to another directory, or waits for its load. */
     public boolean hasOtherLog(TopicPartition tp) {
         return futureLogs.has(tp) || loading == null || loading.isLoading(tp) || loading.isPostponed(tp);
+    }
+
+    /** Whether a move that began before the topic was encrypted still writes readable records. */
+    public boolean hasPlainCopy(TopicPartition tp) {
+        return futureLogs.all().stream()
+                .anyMatch(copy ->
+                        copy.topicPartition().equals(tp) && !copy.config().encrypted());
+    }
+
+    /** Deletes what interrupted moves of these partitions have left behind. Otherwise it stays until their next move. */
+    public void deleteOldCopies(Set<TopicPartition> partitions) throws IOException {
+        deleteLeftovers(directory -> {
+            String name = directory.getFileName().toString();
+            return LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)
+                    && LogFileNames.partition(name).filter(partitions::contains).isPresent();
+        });
     }
 
     /** Lets Apache Kafka use the log directories again if no log needs a key any more. */

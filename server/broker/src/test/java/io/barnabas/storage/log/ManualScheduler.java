@@ -11,18 +11,18 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A scheduler whose work is done when the test says so. */
-final class ManualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
+public final class ManualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private final List<Runnable> tasks = new ArrayList<>();
-    final List<Runnable> periodic = new ArrayList<>();
+    public final List<Runnable> periodic = new ArrayList<>();
 
     /** Runs what is waiting, whatever its delay; not the periodic work. */
-    synchronized void runAll() {
+    public synchronized void runAll() {
         List<Runnable> now = List.copyOf(tasks);
         tasks.clear();
         now.forEach(Runnable::run);
     }
 
-    synchronized int waiting() {
+    public synchronized int waiting() {
         return tasks.size();
     }
 

@@ -26,22 +26,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A log manager with a master key and a rewriter, on one log directory. Every value has its key and the word MARK in it. */
-final class RewrittenLogs implements AutoCloseable {
-    static final TopicPartition TP = new TopicPartition("orders", 0);
+public final class RewrittenLogs implements AutoCloseable {
+    public static final TopicPartition TP = new TopicPartition("orders", 0);
 
-    final Path root;
+    public final Path root;
     final FakeMasterKey master = new FakeMasterKey();
-    final SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM);
+    public final SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM);
     final Map<String, String> settings =
             new HashMap<>(Map.of("segment.bytes", "1000", "index.interval.bytes", "100", "retention.ms", "-1"));
     LoadHook hook = LoadHook.NONE;
-    LogManager manager;
+    public LogManager manager;
 
-    RewrittenLogs(Path root) {
+    public RewrittenLogs(Path root) {
         this.root = root;
     }
 
-    RewrittenLogs start() throws IOException {
+    public RewrittenLogs start() throws IOException {
         manager = new LogManager(
                 LogManagerSettings.defaults(List.of(root)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
         manager.upkeep().keys().use(new Keyring(master, new Random(), Time.SYSTEM));
@@ -59,11 +59,11 @@ final class RewrittenLogs implements AutoCloseable {
         return this;
     }
 
-    UnifiedLog log() {
+    public UnifiedLog log() {
         return manager.getOrCreateLog(TP, Optional.empty());
     }
 
-    void encrypt(boolean on) {
+    public void encrypt(boolean on) {
         settings.put(LogConfigKeys.ENCRYPTION, Boolean.toString(on));
         if (manager != null) {
             manager.updateTopicConfig(TP.topic(), settings);
@@ -96,7 +96,7 @@ final class RewrittenLogs implements AutoCloseable {
         log().updateHighWatermark(log().logEndOffset());
     }
 
-    void append(int batches, String... keys) {
+    public void append(int batches, String... keys) {
         for (int i = 0; i < batches; i++) {
             append(batch(Compression.NONE, keys));
         }
@@ -148,7 +148,7 @@ final class RewrittenLogs implements AutoCloseable {
         return files;
     }
 
-    boolean isOnDisk(String text) throws IOException {
+    public boolean isOnDisk(String text) throws IOException {
         return files(root).values().stream().anyMatch(content -> content.contains(text));
     }
 
