@@ -33,6 +33,7 @@ final class OpenErasure {
     private static final int MAX_PROBLEMS = 100;
 
     private static final long NOT_SWEPT = -2;
+    private static final long BEFORE_RECEIPTS = -1;
     private static final long SWEEP_RETRY_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final int brokerId;
@@ -46,6 +47,7 @@ final class OpenErasure {
     private volatile boolean ended;
     private volatile long sweptFor = NOT_SWEPT;
     private volatile long nextSweepNs;
+    private volatile String sweepProblem = "";
 
     private record View(Progress progress, SortedMap<TopicPartition, Long> ends, Map<String, Uuid> topicIds) {
         View(Progress progress) {
@@ -157,13 +159,17 @@ final class OpenErasure {
                 }
             }
         }
-        return clean && sweep(onWorked);
+        if (idle && sweptFor == NOT_SWEPT) {
+            sweep(BEFORE_RECEIPTS, onWorked);
+            return false;
+        }
+        // Once more when all have signed, because a replica that was removed meanwhile has left a directory behind.
+        Progress progress = progress();
+        return clean && sweep(progress.isSignedByAll() ? progress.revision() : BEFORE_RECEIPTS, onWorked);
     }
 
-    /** Once more when all have signed, because a replica that was removed meanwhile has left a directory behind. */
-    private boolean sweep(Runnable onWorked) {
+    private boolean sweep(long stage, Runnable onWorked) {
         View now = view;
-        long stage = now.progress().isSignedByAll() ? now.progress().revision() : -1;
         if (sweptFor != stage && rewrites.time().nanoseconds() - nextSweepNs >= 0) {
             submit(() -> sweep(now, stage), onWorked);
         }
@@ -182,6 +188,7 @@ final class OpenErasure {
                     "Erasure {} stays open, because a directory that is no replica in use cannot be cleared: {}",
                     id,
                     e.toString());
+            sweepProblem = "A directory that is no replica in use cannot be cleared: " + e;
             nextSweepNs = rewrites.time().nanoseconds() + SWEEP_RETRY_NS;
         }
     }
@@ -227,6 +234,10 @@ final class OpenErasure {
         }
         if (logs.isOffline(partition)) {
             return erasure.unsigned("The log or its directory has failed.");
+        }
+        if (sweptFor == NOT_SWEPT) {
+            // An erasure does not wait for a broker that has signed and then stopped.
+            return erasure.unsigned(sweepProblem);
         }
         // A copy in another directory may have old records. It is erased when it has taken the log's place.
         return log == null || end == Erasure.UNFIXED || logs.upkeep().hasOtherLog(partition)

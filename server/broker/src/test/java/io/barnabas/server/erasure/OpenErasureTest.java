@@ -1,0 +1,85 @@
+package io.barnabas.server.erasure;
+
+import static io.barnabas.storage.log.RewrittenLogs.TP;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.coordination.ErasureStore.Progress;
+import io.barnabas.metadata.Erasure;
+import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.RewrittenLogs;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A broker may stop as soon as it has signed, and the erasure then ends without it. So its receipt must hold by itself. */
+class OpenErasureTest {
+    private static final int BROKER = 1;
+    private static final long END = 3;
+
+    private final ManualScheduler thread = new ManualScheduler();
+    private RewrittenLogs logs;
+    private OpenErasure erasure;
+
+    @BeforeEach
+    void start(@TempDir Path root) throws IOException {
+        logs = new RewrittenLogs(root).start();
+        logs.append((int) END, "alice");
+        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(END));
+        erasure = new OpenErasure(
+                BROKER,
+                new Progress(
+                        new Erasure(Uuid.randomUuid(), "User:a", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of(TP, List.of(BROKER))),
+                        Map.of(BROKER, true),
+                        Map.of()),
+                KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
+                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM));
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    private Receipt round() {
+        erasure.work(() -> {});
+        thread.runAll();
+        return erasure.receipts().getOrDefault(TP, Receipt.NONE);
+    }
+
+    @Test
+    void shouldClearLeftoverDirectoriesBeforeItSigns() throws IOException {
+        Path segment = logs.log().logSegments().get(0).logFile();
+        Path copy = Files.createDirectory(logs.root.resolve("orders-0.abc-future"));
+        Files.copy(segment, copy.resolve(segment.getFileName()));
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNotSignWhileALeftoverDirectoryCannotBeCleared() throws IOException {
+        Path stray = Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
+        Files.writeString(stray.resolve("encryption.key"), "damaged");
+
+        Receipt receipt = round();
+
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("orders-0.abc-stray"), receipt.problem());
+    }
+}
