@@ -29,12 +29,19 @@ final class LogErasure {
     /**
      * A log in which no key was found.
      *
-     * @param truncations see {@link UnifiedLog#committedTruncations}
+     * @param truncations see {@link UnifiedLog#truncations}
      * @param highWatermark before the log was read. Records above it may have been replaced or added since
+     * @param logEnd at the same time
      * @param blockedAtEnd the log end offset if the last record had to stay; else -1
      */
     private record Proof(
-            UnifiedLog log, int truncations, long highWatermark, long readBytes, long signedMs, long blockedAtEnd) {}
+            UnifiedLog log,
+            int truncations,
+            long highWatermark,
+            long logEnd,
+            long readBytes,
+            long signedMs,
+            long blockedAtEnd) {}
 
     /** @param removedBefore by earlier runs of this broker */
     LogErasure(long removedBefore) {
@@ -51,7 +58,7 @@ final class LogErasure {
             BooleanSupplier cancelled,
             Time time)
             throws IOException {
-        int truncations = log.committedTruncations();
+        int truncations = log.truncations();
         long highWatermark = log.highWatermark();
         long logEnd = log.logEndOffset();
         try {
@@ -60,6 +67,7 @@ final class LogErasure {
                     log,
                     truncations,
                     highWatermark,
+                    logEnd,
                     erased.readBytes(),
                     time.milliseconds(),
                     erased.movesEnd() ? logEnd : -1);
@@ -100,7 +108,7 @@ final class LogErasure {
         Proof held = proof;
         return held != null
                         && held.log() == log
-                        && held.truncations() == log.committedTruncations()
+                        && held.truncations() == log.truncations()
                         && held.highWatermark() >= committed
                 ? held
                 : null;
@@ -108,7 +116,8 @@ final class LogErasure {
 
     Receipt receipt(UnifiedLog log, long endOffset) {
         Proof held = proofOf(log, endOffset);
-        if (held == null) {
+        // A deposed leader may have older records of the keys above the end offset, until it truncates them.
+        if (held == null || log.highWatermark() < held.logEnd()) {
             return unsigned(problem);
         }
         return held.blockedAtEnd() < 0

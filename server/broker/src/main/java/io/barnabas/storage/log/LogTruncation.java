@@ -22,7 +22,7 @@ final class LogTruncation {
     private final SegmentDeleter deleter;
     private final SegmentReplacements replacements;
     private volatile PlatformFiles.Change checkpointer = () -> {};
-    private final AtomicInteger committedTruncations = new AtomicInteger();
+    private final AtomicInteger truncations = new AtomicInteger();
     private long lowestOffset = Long.MAX_VALUE;
 
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
@@ -98,8 +98,8 @@ final class LogTruncation {
         }
     }
 
-    int committedTruncations() {
-        return committedTruncations.get();
+    int truncations() {
+        return truncations.get();
     }
 
     /** Comes first, so that recovery checks everything that a crash may leave half done. */
@@ -141,9 +141,7 @@ final class LogTruncation {
 
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
-        if (offset < log.highWatermark() || offset == 0) {
-            committedTruncations.incrementAndGet();
-        }
+        truncations.incrementAndGet();
         long end = log.logEndOffset();
         log.producers.rebuild(local.segments(), end);
         // The position of the old high watermark may be gone even if the offset still exists.

@@ -438,9 +438,9 @@ public final class UnifiedLog implements PartitionLog {
         return encryption;
     }
 
-    /** How often records below the high watermark were truncated, which the log may then copy again. */
-    public int committedTruncations() {
-        return truncation.committedTruncations();
+    /** How often records were truncated. Their files may stay for a while, and the log may copy them again. */
+    public int truncations() {
+        return truncation.truncations();
     }
 
     /** The last record of every active producer, by producer id. Compaction keeps the batches that contain them. */

@@ -73,6 +73,31 @@ class OpenErasureTest {
     }
 
     @Test
+    void shouldNotSignForRecordsOfADeposedLeaderUntilTheirFilesAreGone() throws IOException {
+        // They are older than the request, but lie above the end of the new leader's log.
+        logs.append(30, "alice");
+        logs.log().updateHighWatermark(END);
+        assertFalse(round().isSigned());
+
+        logs.log().truncateTo(END);
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldSignWhenLaterRecordsAreCommitted() {
+        logs.append(1, "alice");
+        logs.log().updateHighWatermark(END);
+        round();
+
+        logs.append(2, "alice");
+        logs.log().updateHighWatermark(END + 1);
+
+        assertTrue(round().isSigned());
+    }
+
+    @Test
     void shouldNotSignWhileALeftoverDirectoryCannotBeCleared() throws IOException {
         Path stray = Files.createDirectory(logs.root.resolve("orders-0.abc-stray"));
         Files.writeString(stray.resolve("encryption.key"), "damaged");
