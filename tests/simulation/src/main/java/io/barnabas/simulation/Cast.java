@@ -31,6 +31,7 @@ final class Cast {
     private ConsumerCast consumerCast;
     private ShareCast shareCast;
     private BalancerCast balancer;
+    private ProtectionCast protection;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
     private SimAudience audience;
@@ -88,6 +89,12 @@ final class Cast {
     void addBalancer(BalancerCast newBalancer, List<TopicPartition> partitions) {
         balancer = newBalancer;
         addProducer(partitions);
+    }
+
+    /** Gives keys to the records of all producers so far, and waits for encryption and erasures in the end. */
+    void addProtection(ProtectionCast newProtection) {
+        protection = newProtection;
+        producers.forEach(producer -> producer.useKeys(ProtectionCast.KEYS));
     }
 
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
@@ -150,6 +157,7 @@ final class Cast {
                     consumers.stream().map(SimConsumer::name).toList()));
         }
         missing.addAll(balancer == null ? List.of() : balancer.missing());
+        missing.addAll(protection == null ? List.of() : protection.missing());
         // After too many disk losses, a coordinator may have lost state that it had acknowledged.
         if (histories.forgiven() == 0) {
             missing.addAll(missingTransactions());
@@ -188,6 +196,9 @@ final class Cast {
 
     /** Compares what was processed with what was written. */
     void audit() {
+        if (protection != null) {
+            protection.check(true);
+        }
         if (cluster.histories().forgiven() == 0) {
             cluster.transactions().audit(PROCESSORS, inputs);
         }

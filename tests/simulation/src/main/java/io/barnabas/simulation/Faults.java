@@ -82,6 +82,11 @@ final class Faults {
         later(random.nextInt(1_000), () -> strike(broker));
     }
 
+    /** Ends this broker's process between two of its next file operations. */
+    void interruptSoon(SimBroker broker) {
+        later(random.nextInt(500), () -> diskFaults.interrupt(broker, powerFails ? this::losePower : this::kill));
+    }
+
     private void strike(SimBroker broker) {
         switch (random.nextInt(24)) {
             case 0, 1, 2 -> kill(broker);

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param storeRequests reads and writes that all brokers together asked of ZooKeeper
  * @param forgiven partitions that were allowed to lose records, since too many disks lost them at once
  * @param balancer how often each case of the balancer has occurred; empty for a seed without it
+ * @param protection the same for encryption and erasure
  */
 public record Outcome(
         long traceHash,
@@ -26,11 +27,12 @@ public record Outcome(
         long transactions,
         long storeRequests,
         int forgiven,
-        Map<String, Integer> balancer) {
+        Map<String, Integer> balancer,
+        Map<String, Integer> protection) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d forgiven%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d forgiven%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -40,6 +42,7 @@ public record Outcome(
                 transactions,
                 storeRequests,
                 forgiven,
-                balancer.isEmpty() ? "" : ", balancer " + balancer);
+                balancer.isEmpty() ? "" : ", balancer " + balancer,
+                protection.isEmpty() ? "" : ", protection " + protection);
     }
 }

@@ -24,6 +24,11 @@ public final class Scenario {
     /** Of each thousand seeds, those from this one on have a balancer that moves replicas. */
     static final long FIRST_BALANCER_SEED = 800;
 
+    /** Of each thousand seeds, those from this one to the balancer's encrypt and erase. So do the last fifty. */
+    static final long FIRST_PROTECTION_SEED = 600;
+
+    private static final long FIRST_SEED_WITH_BOTH = 950;
+
     private final long seed;
     private final SimulatedCluster cluster;
     private final EventQueue queue;
@@ -37,6 +42,7 @@ public final class Scenario {
     private final boolean hasMembers;
     private final boolean hasShareGroup;
     private final BalancerCast balancer;
+    private final ProtectionCast protection;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -55,7 +61,8 @@ public final class Scenario {
             settings.putIfAbsent("log.segment.bytes", Integer.toString(2_048 << Math.floorMod(seed, 3)));
         }
         boolean balances = Math.floorMod(seed, 1_000L) >= FIRST_BALANCER_SEED;
-        if (hasMembers || balances) {
+        boolean protects = Math.floorMod(seed, 1_000L) >= (balances ? FIRST_SEED_WITH_BOTH : FIRST_PROTECTION_SEED);
+        if (hasMembers || balances || protects) {
             // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
         }
@@ -72,6 +79,7 @@ public final class Scenario {
         cluster.brokers().forEach(broker -> ids.add(broker.id()));
         this.admin = new SimAdmin(cluster.network(), clientNode(), ids);
         this.balancer = balances ? new BalancerCast(cluster, admin, clientNode()) : null;
+        this.protection = protects ? new ProtectionCast(cluster, admin, clientNode()) : null;
     }
 
     private int clientNode() {
@@ -96,12 +104,18 @@ public final class Scenario {
             if (!calm) {
                 faults.start();
                 admin.start();
+                if (protection != null) {
+                    protection.start(faults, erasableTopics());
+                }
             }
             // A scenario with transactions has several times as many events per second.
             int share = transactional ? 2 : 1;
             cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
             faults.stop();
             admin.stop();
+            if (protection != null) {
+                protection.stop();
+            }
             cast.calm();
             cluster.run(500);
             cast.stop();
@@ -128,7 +142,16 @@ public final class Scenario {
                 cluster.transactions().committed(),
                 cluster.zooKeeper().server().requests(),
                 cluster.histories().forgiven(),
-                balancer == null ? Map.of() : balancer.counts());
+                balancer == null ? Map.of() : balancer.counts(),
+                protection == null ? Map.of() : protection.counts());
+    }
+
+    /** The rules of processors and share groups expect every record of their input. */
+    private List<String> erasableTopics() {
+        if (!transactional) {
+            return List.of("orders", "events", "idle");
+        }
+        return hasShareGroup ? List.of("events", "table") : List.of("events", "table", "results");
     }
 
     private void recover() {
@@ -209,6 +232,9 @@ public final class Scenario {
             awaitTopic(BalancerCast.TOPIC);
             admin.move(BalancerCast.TOPIC, BalancerCast.REPLICAS.size());
             cast.addBalancer(balancer, partitions(BalancerCast.TOPIC, BalancerCast.REPLICAS.size()));
+        }
+        if (protection != null) {
+            cast.addProtection(protection);
         }
         cast.start(calm);
     }

@@ -39,6 +39,7 @@ import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -69,6 +71,9 @@ public final class SimBroker {
     private final SimTime time;
     private final EventQueue queue;
     private Optional<String> rack = Optional.empty();
+    private final Map<String, Boolean> encrypted = new TreeMap<>();
+    private MasterKey masterKey;
+    private LogServices logServices;
     private int lives;
     private SimProcess process;
     private SimSession session;
@@ -89,7 +94,7 @@ public final class SimBroker {
         this.zooKeeper = zooKeeper;
         this.hooks = hooks;
         this.queue = network.queue();
-        Map<String, String> all = new java.util.TreeMap<>(settings);
+        Map<String, String> all = new TreeMap<>(settings);
         all.put("broker.id", Integer.toString(id));
         all.put("zookeeper.connect", "zk:2181");
         all.put("listeners", LISTENER + "://" + host(id) + ":" + PORT);
@@ -122,6 +127,23 @@ public final class SimBroker {
     /** Call it before the first start. */
     public void setRack(String name) {
         rack = Optional.of(name);
+    }
+
+    /** Call it before the first start. Only such a broker reads the open erasures before it loads its logs. */
+    public void setMasterKey(MasterKey key) {
+        masterKey = key;
+    }
+
+    /** A running process learns of it soon, and a new one before it loads its logs. */
+    public void setEncrypted(String topic, boolean on) {
+        encrypted.put(topic, on);
+        if (isAlive()) {
+            queue.after(
+                    process,
+                    queue.random().nextInt(200_000_000),
+                    "topic setting",
+                    () -> storage.setEncrypted(topic, encrypted.get(topic)));
+        }
     }
 
     public SimDiskThreads diskThreads() {
@@ -202,7 +224,10 @@ public final class SimBroker {
             for (Path directory : disk.paths()) {
                 hooks.beforeRecovery(directory);
             }
-            storage.start();
+            encrypted.forEach(storage::setEncrypted);
+            if (masterKey == null) {
+                storage.start();
+            }
         } catch (IOException e) {
             startAgainLater("could not open its log directories: " + e.getMessage());
             return;
@@ -242,7 +267,33 @@ public final class SimBroker {
             }
             return end;
         });
-        quotas.thenRun(this::register);
+        if (masterKey == null) {
+            quotas.thenRun(this::register);
+        } else {
+            loadLogs(quotas);
+        }
+    }
+
+    /** In the order of {@code KafkaServer}: a replica that was away erases while it is loaded. */
+    private void loadLogs(CompletableFuture<Void> quotas) {
+        SimExecutor main = thread("main");
+        logServices
+                .erasures()
+                .load()
+                .whenComplete((nothing, thrown) -> main.execute(() -> {
+                    if (thrown != null) {
+                        startAgainLater("could not read the open erasures: " + thrown.getMessage());
+                        return;
+                    }
+                    try {
+                        storage.start();
+                    } catch (IOException e) {
+                        startAgainLater("could not open its log directories: " + e.getMessage());
+                        return;
+                    }
+                    logServices.encryption().start();
+                    quotas.thenRun(this::register);
+                }));
     }
 
     private void startAgainLater(String reason) {
@@ -278,11 +329,12 @@ public final class SimBroker {
                 thread("balancer"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
+        logServices = logServices(executors);
         return new BrokerPorts(
                 coordination,
                 links(),
                 logs,
-                logServices(executors),
+                logServices,
                 executors,
                 time,
                 this::uuid,
@@ -299,7 +351,9 @@ public final class SimBroker {
         return LogServices.of(
                 id,
                 new LogRewrites(storage.manager(), rewriter, thread("log-rewriter"), time),
-                Keyring.WITHOUT_MASTER_KEY,
+                masterKey == null
+                        ? Keyring.WITHOUT_MASTER_KEY
+                        : new Keyring(masterKey, new Random(queue.random().nextLong()), time),
                 coordination.erasureStore(),
                 executors.scheduler(),
                 new Metrics());

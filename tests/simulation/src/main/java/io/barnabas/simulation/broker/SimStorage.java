@@ -4,14 +4,17 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.LogSettings;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.replica.TopicOverrides;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogEnvironment;
 import io.barnabas.storage.log.LogManager;
@@ -21,6 +24,8 @@ import io.barnabas.storage.space.FileDescriptors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +40,7 @@ final class SimStorage {
     private final KafkaConfig config;
     private final SimExecutor scheduler;
     private final LogManager manager;
+    private final TopicOverrides overrides = SimLogs.overrides();
     private LogCleaner cleaner;
 
     SimStorage(
@@ -67,10 +73,18 @@ final class SimStorage {
 
     /** Starts the recovery. It runs while the broker registers. */
     void start() throws IOException {
-        manager.startLoading(SimLogs.overrides());
+        manager.startLoading(overrides);
         // The rule about tombstones counts in the world's time. The cleaner has no thread: see cleanOnce().
         cleaner = new LogCleaner(LogSettings.cleaner(config), manager, id -> scheduler, new SimTime(queue, 0, 0));
         manager.useCleaning(cleaner);
+    }
+
+    /** Passes on a topic's setting, as if it came from the store. */
+    void setEncrypted(String topic, boolean on) {
+        Map<String, String> configs = new TreeMap<>(overrides.apply(topic));
+        configs.put(LogConfigKeys.ENCRYPTION, Boolean.toString(on));
+        overrides.onConfigChange(ConfigEntity.topic(topic), configs);
+        manager.updateTopicConfig(topic, configs);
     }
 
     boolean hasOfflineDirectory() {

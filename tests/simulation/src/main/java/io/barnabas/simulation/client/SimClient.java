@@ -1,6 +1,9 @@
 package io.barnabas.simulation.client;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.AlterReplicaLogDirsRequestData;
+import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
+import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;
@@ -99,6 +102,15 @@ abstract class SimClient {
                 leaders.put(key, new Leader(partition.leaderId(), partition.leaderEpoch()));
             }
         }));
+    }
+
+    void moveToDirectory(int broker, TopicPartition partition, String directory) {
+        queue.note("the operator moves " + partition + " on broker " + broker + " to " + directory);
+        AlterReplicaLogDirTopic topic =
+                new AlterReplicaLogDirTopic().setName(partition.topic()).setPartitions(List.of(partition.partition()));
+        AlterReplicaLogDirsRequestData request = new AlterReplicaLogDirsRequestData();
+        request.dirs().add(new AlterReplicaLogDir().setPath(directory).setTopics(List.of(topic)));
+        send(broker, request, 2, response -> {}, () -> {});
     }
 
     /** Returns the known leader, or null. */

@@ -3,9 +3,6 @@ package io.barnabas.simulation.client;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterBalancerResponseData;
-import io.barnabas.common.message.AlterReplicaLogDirsRequestData;
-import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
-import io.barnabas.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
@@ -163,15 +160,6 @@ public final class SimOperator extends SimClient {
                         .setResourceName(resource)
                         .setConfigs(List.of(config)));
         send(broker, request, 1, response -> {}, () -> {});
-    }
-
-    private void moveToDirectory(int broker, TopicPartition partition, String directory) {
-        queue.note("the operator moves " + partition + " on broker " + broker + " to " + directory);
-        AlterReplicaLogDirTopic topic =
-                new AlterReplicaLogDirTopic().setName(partition.topic()).setPartitions(List.of(partition.partition()));
-        AlterReplicaLogDirsRequestData request = new AlterReplicaLogDirsRequestData();
-        request.dirs().add(new AlterReplicaLogDir().setPath(directory).setTopics(List.of(topic)));
-        send(broker, request, 2, response -> {}, () -> {});
     }
 
     /** Repeats the request until the balancer has got it, or the faults have ended. */

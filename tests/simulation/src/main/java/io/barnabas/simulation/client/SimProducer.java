@@ -33,6 +33,7 @@ public final class SimProducer extends SimClient {
     private final int paceMs;
     private long producerId = -1;
     private boolean stopping;
+    private int keys;
 
     private record Batch(int sequence, int records) {}
 
@@ -63,6 +64,11 @@ public final class SimProducer extends SimClient {
         this.paceMs = paceMs;
         partitions.forEach(partition -> streams.add(new Stream(partition)));
         this.topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
+    }
+
+    /** Gives the records the keys k0, k1 and so on. Without this they have none. */
+    public void useKeys(int count) {
+        keys = count;
     }
 
     /** Begins to write. */
@@ -159,7 +165,8 @@ public final class SimProducer extends SimClient {
         records.producerState(producerId, (short) 0, batch.sequence);
         for (int i = 0; i < batch.records; i++) {
             String value = name + "/" + (batch.sequence + i);
-            records.append(1_700_000_000_000L, (byte[]) null, value.getBytes(StandardCharsets.US_ASCII));
+            byte[] key = keys == 0 ? null : ("k" + (batch.sequence + i) % keys).getBytes(StandardCharsets.US_ASCII);
+            records.append(1_700_000_000_000L, key, value.getBytes(StandardCharsets.US_ASCII));
         }
         TopicProduceData topic = new TopicProduceData().setName(stream.partition.topic());
         topic.partitionData()

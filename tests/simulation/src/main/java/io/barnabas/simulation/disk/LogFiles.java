@@ -3,11 +3,9 @@ package io.barnabas.simulation.disk;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.storage.log.UnifiedLog;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -41,26 +39,20 @@ public final class LogFiles {
         private final List<StoredBatch> batches = new ArrayList<>();
         private int rewrites;
         private int position;
+        private int fileSize;
 
         void parse(Inode file) {
             if (rewrites != file.rewrites()) {
                 rewrites = file.rewrites();
                 position = 0;
                 batches.clear();
+            } else if (fileSize == file.size()) {
+                return;
             }
-            while (file.size() - position >= RecordBatch.LOG_OVERHEAD) {
-                ByteBuffer content = file.content();
-                int length = content.getInt(position + Long.BYTES);
-                if (length < RecordBatch.RECORD_BATCH_OVERHEAD - RecordBatch.LOG_OVERHEAD
-                        || length > file.size() - position - RecordBatch.LOG_OVERHEAD) {
-                    return;
-                }
-                RecordBatch batch = new RecordBatch(content, position);
-                if (!batch.isValid()) {
-                    return;
-                }
-                batches.add(StoredBatch.of(batch));
-                position += RecordBatch.LOG_OVERHEAD + length;
+            fileSize = file.size();
+            for (StoredBatch batch : SegmentBytes.batches(file, position)) {
+                batches.add(batch);
+                position += batch.bytes().length;
             }
         }
     }

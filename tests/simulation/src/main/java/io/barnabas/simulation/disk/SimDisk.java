@@ -6,6 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.RegistrationMemory;
+import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.files.SimFileSystem;
 import io.barnabas.simulation.files.SimVolume;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -45,6 +47,14 @@ public final class SimDisk implements RegistrationMemory {
     /** The volumes, in the order of {@link #paths}. */
     public List<SimVolume> volumes() {
         return List.copyOf(volumes.values());
+    }
+
+    /** The log directories that exist, for the checker. */
+    public List<Inode> directories() {
+        return volumes.entrySet().stream()
+                .map(each -> each.getValue().find(each.getKey()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** The files of a partition, null if no broker has opened its log or the last one has deleted it. */

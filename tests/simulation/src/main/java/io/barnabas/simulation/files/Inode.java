@@ -18,6 +18,11 @@ public final class Inode {
     final TreeMap<String, Inode> children;
 
     long modifiedMs;
+
+    /** Where it was linked last. */
+    Inode parent;
+
+    String name = "";
     private final Content cached = new Content();
     private final List<Change> unflushed = new ArrayList<>();
     private final Content durable = new Content();
@@ -65,6 +70,20 @@ public final class Inode {
     /** The entries of a directory. */
     public SortedMap<String, Inode> children() {
         return Collections.unmodifiableSortedMap(children);
+    }
+
+    /** The directory in which it is, or was last. */
+    public Inode parent() {
+        return parent;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String toString() {
+        return parent == null ? "" : parent + "/" + name;
     }
 
     public int size() {

@@ -36,6 +36,18 @@ public final class SimVolume extends FileStore {
     private long usableBytes = TOTAL_BYTES;
     private int operationsUntilFailure = -1;
     private Runnable failureListener;
+    private Listener listener = new Listener() {};
+
+    /** Sees what reaches the files. */
+    public interface Listener {
+        /** The file has these bytes now. */
+        default void onWritten(Inode file, long position, byte[] bytes) {}
+
+        default void onTruncated(Inode file) {}
+
+        /** The files are as the power failure has left them. */
+        default void onPowerLoss() {}
+    }
 
     /** A missing file is common, and a stack trace is slow. */
     private static final class Missing extends NoSuchFileException {
@@ -54,6 +66,10 @@ public final class SimVolume extends FileStore {
     /** @param time gives files their modification times */
     public SimVolume(Time time) {
         this.time = time;
+    }
+
+    public void setListener(Listener newListener) {
+        listener = newListener;
     }
 
     /** Grows with every change of a name or of content. */
@@ -89,11 +105,11 @@ public final class SimVolume extends FileStore {
      * The device fails after this many more changes and fsyncs. If the last one is a write, it is torn. From then on
      * nothing can be read or changed.
      *
-     * @param listener runs at the start of the last operation
+     * @param onFailure runs at the start of the last operation
      */
-    public void failAfter(int operations, Runnable listener) {
+    public void failAfter(int operations, Runnable onFailure) {
         if (!isFailing()) {
-            failureListener = listener;
+            failureListener = onFailure;
             operationsUntilFailure = operations;
         }
     }
@@ -132,6 +148,7 @@ public final class SimVolume extends FileStore {
         dirty.forEach(file -> file.losePower(random, committed));
         dirty.clear();
         changes++;
+        listener.onPowerLoss();
     }
 
     /** An operator deletes a directory for good, if it exists. */
@@ -210,6 +227,7 @@ public final class SimVolume extends FileStore {
         usableBytes -= bytes.length;
         file.write(Math.toIntExact(position), bytes, journalEnd());
         onChanged(file);
+        listener.onWritten(file, position, bytes);
         return bytes.length;
     }
 
@@ -219,6 +237,7 @@ public final class SimVolume extends FileStore {
             // The file undoes it, together with its later writes.
             journal.add(() -> {});
             file.truncate((int) size, journalEnd());
+            listener.onTruncated(file);
             onChanged(file);
         }
     }
@@ -260,6 +279,10 @@ public final class SimVolume extends FileStore {
     private Runnable link(Inode parent, String path, Inode inode) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         Inode before = inode == null ? parent.children.remove(name) : parent.children.put(name, inode);
+        if (inode != null) {
+            inode.parent = parent;
+            inode.name = name;
+        }
         changes++;
         return () -> link(parent, path, before);
     }

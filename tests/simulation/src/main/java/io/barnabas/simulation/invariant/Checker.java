@@ -23,6 +23,8 @@ public final class Checker {
     private final boolean checksStandbys;
     private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
 
+    private ErasureRules erasures;
+
     /** A replica as it was after the last event of its broker. */
     private static final class Seen {
         private PartitionState state;
@@ -68,6 +70,13 @@ public final class Checker {
         return rules;
     }
 
+    /** Adds the rules of erasures. */
+    public ErasureRules addErasures() {
+        erasures = new ErasureRules(histories, queue);
+        invariants.add(erasures);
+        return erasures;
+    }
+
     private void onWrites(List<Write> writes) {
         try {
             invariants.forEach(invariant -> invariant.onWrites(writes));
@@ -95,6 +104,9 @@ public final class Checker {
 
     /** A process of this broker has just done something. */
     public void onStep(SimBroker broker) {
+        if (erasures != null) {
+            erasures.onStep(broker);
+        }
         broker.broker().replicaManager().forEachPartition(partition -> look(broker, partition));
         if (checksStandbys) {
             standbys.onStep(broker);
@@ -191,9 +203,10 @@ public final class Checker {
             }
             committedNeverChanges.checkFollows(replica, batch, last.comparedTo);
             if (batch.baseOffset() >= history.committedEnd()) {
-                history.committed.add(batch);
+                StoredBatch original = history.beforeErasure(batch);
+                history.committed.add(original);
                 history.committedAtMs.add(queue.nowMs());
-                invariants.forEach(invariant -> invariant.onCommitted(history, batch));
+                invariants.forEach(invariant -> invariant.onCommitted(history, original));
             } else {
                 committedNeverChanges.compare(replica, batch);
             }

@@ -110,7 +110,8 @@ public final class ClientWitness implements Witness {
             require(
                     "ReadersSeeOnlyCommitted",
                     partition,
-                    known != null && isSame(partition, known, batch),
+                    known != null
+                            && (isSame(partition, known, batch) || history.isErasedForm(StoredBatch.of(batch), known)),
                     () -> "a consumer read a batch at offset " + batch.baseOffset() + " where " + known
                             + " is committed");
             require(

@@ -67,7 +67,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
         long compactedTo = log.endOffset() < history.compactedTo ? history.compactedTo : end;
         newest(history, compactedTo).forEach((key, newest) -> {
             Record record = newest.record();
-            if (record.offset() >= end || record.equals(present.get(record.offset()))) {
+            if (record.offset() >= end || record.equals(present.get(record.offset())) || history.mayBeErased(record)) {
                 return;
             }
             boolean mayBeGone = !record.hasValue()

@@ -2,12 +2,15 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.record.Record;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.StoredBatch;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The history of one partition since its creation. */
@@ -23,6 +26,12 @@ public final class PartitionHistory {
     final TreeMap<Integer, Integer> leaders = new TreeMap<>();
     final ProducerSequences sequences = new ProducerSequences();
     final TransactionSpans transactions = new TransactionSpans();
+
+    /** The erasures that were stored. */
+    final List<ErasedKeys> erasures = new ArrayList<>();
+
+    /** By base offset, oldest first. A broker that starts may erase records before they are committed. */
+    private final Map<Long, List<StoredBatch>> uncommitted = new TreeMap<>();
     /**
      * Brokers whose disk has lost records, with the previous end of their logs. They stay here until they have caught
      * up.
@@ -51,6 +60,39 @@ public final class PartitionHistory {
 
     long committedEnd() {
         return committed.isEmpty() ? 0 : committed.get(committed.size() - 1).lastOffset() + 1;
+    }
+
+    void rememberUncommitted(List<StoredBatch> batches) {
+        batches.stream().filter(batch -> batch.baseOffset() >= committedEnd()).forEach(batch -> uncommitted
+                .computeIfAbsent(batch.baseOffset(), offset -> new ArrayList<>())
+                .add(batch));
+    }
+
+    /** A batch as its producer has written it. */
+    StoredBatch beforeErasure(StoredBatch batch) {
+        return uncommitted.getOrDefault(batch.baseOffset(), List.of()).stream()
+                .filter(batch::isSameOrCompacted)
+                .findFirst()
+                .orElse(batch);
+    }
+
+    boolean mayBeErased(Record record) {
+        return erasures.stream().anyMatch(erasure -> erasure.mayRemove(record));
+    }
+
+    /** Whether a batch is the original without records that erasures cover, and with all others. */
+    boolean isErasedForm(StoredBatch batch, StoredBatch original) {
+        if (erasures.isEmpty() || !batch.isSameOrCompacted(original)) {
+            return false;
+        }
+        Set<Long> present = new HashSet<>();
+        batch.view().forEach(record -> present.add(record.offset()));
+        for (Record record : original.view()) {
+            if (!present.contains(record.offset()) && !mayBeErased(record)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The committed batch with this base offset, null when there is none. */

@@ -1,0 +1,64 @@
+package io.barnabas.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.message.EraseRecordsRequestData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.simulation.broker.Hooks;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Runs encryption and erasure under faults. -Dsimulation.seeds sets 20 times the number of runs. */
+class ProtectionTest {
+    private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 20;
+    private static final long MAX_SEEDS = 40;
+    private static final long FIRST = Scenario.FIRST_PROTECTION_SEED;
+    private static final long PER_THOUSAND = Scenario.FIRST_BALANCER_SEED - FIRST;
+    private static final List<String> CASES = List.of(
+            "encrypted segments",
+            "encrypted copies of segments",
+            "encrypted moves between directories",
+            "truncations of encrypted files",
+            "power failures with encrypted files",
+            "brokers that start without the master key",
+            "rotations",
+            "removed marks",
+            "done erasures",
+            "erasures at a start",
+            "runs that erase plain records",
+            "runs that erase in transactions");
+
+    private static Outcome play(long seed) {
+        return new Scenario(seed, Hooks.NONE, false).play();
+    }
+
+    @Test
+    void shouldKeepItsRulesInAllCasesThatMatter() {
+        // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
+        Map<String, Integer> cases = new TreeMap<>();
+        for (long run = 0; run < SEEDS || run < MAX_SEEDS && !cases.keySet().containsAll(CASES); run++) {
+            play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND)
+                    .protection()
+                    .forEach((name, count) -> cases.merge(name, count, Integer::sum));
+        }
+
+        // Then
+        assertTrue(cases.keySet().containsAll(CASES), cases::toString);
+    }
+
+    @Test
+    void shouldHaveTheSameTraceForTheSameSeed() {
+        assertEquals(play(FIRST + 1), play(FIRST + 1));
+    }
+
+    @Test
+    void shouldNoticeAnErasureThatFindsNoKey() {
+        Hooks hooks =
+                Mutations.handler(ApiKeys.ERASE_RECORDS, request -> ((EraseRecordsRequestData) request).secret()[0]++);
+
+        Mutations.expect("ErasureRules", hooks, FIRST + 1);
+    }
+}
