@@ -106,7 +106,10 @@ final class Remaining {
                         0);
             } else if (key != null && added != null && !key.equals(added)) {
                 remaining.add(
-                        broker, null, " still has " + key + " as its newest master key. Copy the key file to it.", 0);
+                        broker,
+                        null,
+                        " still has " + key + " as its newest master key. Add the new key to its key file.",
+                        0);
             } else if (key != null
                     && added == null
                     && Set.copyOf(newest.values()).size() > 1) {
@@ -114,7 +117,7 @@ final class Remaining {
                         broker,
                         null,
                         " has " + key
-                                + " as its newest master key, and other brokers do not. Copy the newest key file to all.",
+                                + " as its newest master key, and other brokers do not. Add the newest key to all key files.",
                         0);
             }
         }

@@ -271,7 +271,8 @@ class EncryptionCommandTest {
                         broker == 2 ? old : new KeyFile(file).wrap(new byte[32]).masterKey()));
 
         assertEquals(2, run("--rotate --key-file " + file));
-        assertPrinted("Left:\n  Broker 2 still has " + old + " as its newest master key. Copy the key file to it.\n\n");
+        assertPrinted("Left:\n  Broker 2 still has " + old
+                + " as its newest master key. Add the new key to its key file.\n\n");
         assertEquals(2, run("--rotate"));
         assertFalse(printed().contains("No broker needs"));
     }
