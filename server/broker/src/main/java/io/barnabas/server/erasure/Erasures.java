@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -66,6 +67,7 @@ public final class Erasures implements AutoCloseable {
     private final Map<Uuid, OpenErasure> open = new ConcurrentSkipListMap<>();
     private final Map<Uuid, Fixing> fixing = new HashMap<>();
     private final Set<Uuid> takenHere = new HashSet<>();
+    private final Set<String> erasedTopics = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Cluster cluster;
     private boolean inRound;
     private boolean woken;
@@ -108,7 +110,12 @@ public final class Erasures implements AutoCloseable {
 
     /** Reads the open erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. */
     public CompletableFuture<Void> load() {
-        return read(future -> future);
+        return read(future -> future).thenCompose(nothing -> readErasedTopics());
+    }
+
+    /** An erasure does not wait for an absent broker that is no replica, although that may still have an old log. */
+    private CompletableFuture<Void> readErasedTopics() {
+        return store.all().thenAccept(all -> all.forEach(each -> erasedTopics.addAll(each.topicNames())));
     }
 
     /** Call once, when the broker is registered. */
@@ -124,6 +131,10 @@ public final class Erasures implements AutoCloseable {
             @Override
             public void onReregistered(long brokerEpoch) {
                 reread();
+                readErasedTopics().exceptionally(thrown -> {
+                    LOG.warn("Could not read the erasures that have ended meanwhile: {}", thrown.toString());
+                    return null;
+                });
             }
         });
         reread();
@@ -299,6 +310,11 @@ public final class Erasures implements AutoCloseable {
         @Override
         public boolean hasWork(TopicPartition partition) {
             return open.values().stream().anyMatch(each -> each.concerns(partition));
+        }
+
+        @Override
+        public boolean mayHaveErasedRecords(String topic) {
+            return erasedTopics.contains(topic);
         }
 
         @Override

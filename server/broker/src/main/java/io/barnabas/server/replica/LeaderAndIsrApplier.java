@@ -170,6 +170,12 @@ final class LeaderAndIsrApplier {
             }
             return Errors.NONE;
         }
+        if (isNew
+                && state.leader() >= 0
+                && state.addingReplicas().contains(brokerId)
+                && !state.isr().contains(brokerId)) {
+            logs.deleteIfOutdated(tp, topicId, state.isr().size());
+        }
         hosted.onReassignment(state.addingReplicas(), state.removingReplicas());
         PartitionState before = hosted.partition().state();
         Errors outcome = changeRole(hosted, topicId, state.isNew(), LeaderAndIsrState.of(state, controller.epoch()));

@@ -96,6 +96,20 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
+    public void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {
+        logManager
+                .getLog(topicPartition)
+                .filter(log -> logManager.upkeep().hook().mayHaveErasedRecords(topicPartition.topic())
+                        && log.topicId().orElse(topicId).equals(topicId)
+                        // With fewer, this replica may be eligible for an election, which relies on its records.
+                        && inSync >= log.config().minInSyncReplicas())
+                .ifPresent(log -> {
+                    LOG.info("Copying {} anew, because its old log may have missed an erasure", topicPartition);
+                    delete(topicPartition);
+                });
+    }
+
+    @Override
     public void forget(String topic) {
         overrides.forget(topic);
         logManager.upkeep().keys().ring().forget(topic);

@@ -79,6 +79,13 @@ public interface PartitionLogs {
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
+    /**
+     * A move adds this broker to a partition that has a leader. Deletes a log from earlier times that may bring erased records back.
+     *
+     * @param inSync the number of in-sync replicas, which this broker is not among
+     */
+    default void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {}
+
     /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */
     void forget(String topic);
 

@@ -20,6 +20,11 @@ public interface LoadHook {
     /** Such a log is loaded after the others. */
     boolean hasWork(TopicPartition partition);
 
+    /** Whether a log of this topic that was no replica for some time may have records that the replicas have erased. */
+    default boolean mayHaveErasedRecords(String topic) {
+        return false;
+    }
+
     /** If it throws, the log stays offline until a later attempt succeeds. */
     void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException;
 }

@@ -64,7 +64,7 @@ public final class LogUpkeep {
         hook = work;
     }
 
-    LoadHook hook() {
+    public LoadHook hook() {
         return hook;
     }
 

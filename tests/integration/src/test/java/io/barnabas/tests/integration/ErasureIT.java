@@ -27,12 +27,14 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -215,6 +217,37 @@ class ErasureIT {
         assertEquals(List.of(segments.get(segments.size() - 1)), Marks.filesWith(cluster.broker(2), person));
         secrets.add(person);
         assertNotLoggedOrStored(secrets);
+    }
+
+    @Test
+    void shouldNotContinueALogThatHasMissedAnErasure() {
+        // Given: broker 2 keeps a log that has moved away while it was down
+        String person = "person-frank";
+        cluster.create("returning", ON_BOTH, Map.of());
+        records.write("returning", "none", 100, withOthers(person));
+        records.forget("returning", entry -> entry.key().equals(person));
+        cluster.broker(2).terminate();
+        moveTo("returning", 1);
+        expect(0, erase("--topic returning --key " + person + " --execute"), "Receipts: 1 of 1");
+
+        // When
+        cluster.start(2, BARNABAS);
+        admin.awaitBrokers(1, 2);
+        moveTo("returning", 2);
+
+        // Then
+        records.assertServed("returning");
+    }
+
+    private static void moveTo(String topic, int broker) {
+        ClusterAdmin.get(admin.admin()
+                .alterPartitionReassignments(Map.of(
+                        new TopicPartition(topic, 0), Optional.of(new NewPartitionReassignment(List.of(broker)))))
+                .all());
+        Await.until("the move ends", LIMIT, () -> ClusterAdmin.get(
+                        admin.admin().listPartitionReassignments().reassignments())
+                .isEmpty());
+        admin.awaitLeader(topic, 0, broker);
     }
 
     /** The secret and the hash of an open request, in each form in which a program might print them. */
