@@ -255,6 +255,15 @@ public final class SimBroker {
         broker = new Broker(id, coordination.clusterId(), BrokerConfigs.of(config), ports());
         CompletableFuture<Void> quotas = broker.loadClientQuotas();
         session.begin();
+        listen();
+        if (masterKey == null) {
+            quotas.thenRun(this::register);
+        } else {
+            loadLogs(quotas);
+        }
+    }
+
+    private void listen() {
         SimExecutor loop = thread("network thread");
         early.clear();
         network.listen(process, connection -> {
@@ -267,11 +276,6 @@ public final class SimBroker {
             }
             return end;
         });
-        if (masterKey == null) {
-            quotas.thenRun(this::register);
-        } else {
-            loadLogs(quotas);
-        }
     }
 
     /** In the order of {@code KafkaServer}: a replica that was away erases while it is loaded. */
