@@ -17,15 +17,14 @@ final class Release {
 
     private Release() {}
 
-    /** Whether the API or message class of this name comes from the release. */
+    /** Whether the API or message class of this name comes from the release. Our private APIs come from none. */
     static boolean defines(String name) {
-        return name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
+        return Stream.of(ApiKeys.values()).noneMatch(api -> api.isPrivate() && name.startsWith(api.name))
+                && name.matches(".*Share.*|ConsumerGroup.*|ListConfigResources.*") == IS_KAFKA_4;
     }
 
     static List<ApiKeys> apis() {
-        return Stream.of(ApiKeys.values())
-                .filter(api -> !api.isPrivate() && defines(api.name))
-                .toList();
+        return Stream.of(ApiKeys.values()).filter(api -> defines(api.name)).toList();
     }
 
     static List<Errors> errors() {
