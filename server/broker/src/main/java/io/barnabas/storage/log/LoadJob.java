@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import java.io.IOException;
 import java.util.Comparator;
@@ -116,7 +117,13 @@ final class LoadJob {
             throwIfCancelled();
         } catch (IOException | RuntimeException e) {
             // It may have changed the files of a directory that still counts as closed cleanly.
-            log.close();
+            try {
+                log.close();
+            } catch (ApiException closing) {
+                // A full disk fails both. The log must still be tried again when there is room.
+                e.addSuppressed(closing);
+                log.closeHandlers();
+            }
             throwIfCancelled();
             throw new LoadPostponedException(e);
         }
