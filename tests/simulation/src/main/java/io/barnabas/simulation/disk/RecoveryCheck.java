@@ -24,7 +24,10 @@ final class RecoveryCheck {
     static String whatIsWrong(UnifiedLog log, LogFiles files, long intactEnd, long lostOffset) {
         List<StoredBatch> batches = files.batches();
         long end = log.logEndOffset();
-        if (end < intactEnd || end != files.endOffset()) {
+        // A follower that copies a compacted log may roll behind a gap, and a power failure may leave that segment
+        // empty.
+        boolean endsInAGap = log.config().compact() && end == lostOffset && end > files.endOffset();
+        if (end < intactEnd || (end != files.endOffset() && !endsInAGap)) {
             return "it ends at " + end + ", but its batches end at " + files.endOffset() + " and were intact below "
                     + intactEnd;
         }

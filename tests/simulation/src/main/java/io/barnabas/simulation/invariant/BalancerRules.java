@@ -235,13 +235,15 @@ public final class BalancerRules extends Invariant {
         } else if (cancels) {
             count("cancelled moves");
         } else {
-            checkMove(partition, before.originReplicas(), target, change.knownNs);
+            // A running move that gives up a drained broker ends, and starts no copy.
+            boolean ends = before.isBeingReassigned() && before.replicas().containsAll(target);
+            checkMove(partition, before.originReplicas(), target, change.knownNs, ends);
         }
     }
 
-    private void checkMove(TopicPartition partition, List<Integer> from, List<Integer> to, long knownNs) {
+    private void checkMove(TopicPartition partition, List<Integer> from, List<Integer> to, long knownNs, boolean ends) {
         String move = "the balancer moves " + partition + " from " + from + " to " + to;
-        if (haltedNs < knownNs) {
+        if (haltedNs < knownNs && !ends) {
             violated(move + ", although it is paused or off");
         }
         // A drained broker that is down has no known rack, and its replicas must be replaced all the same.
