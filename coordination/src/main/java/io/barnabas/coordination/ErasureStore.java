@@ -90,6 +90,12 @@ public interface ErasureStore {
     /** Leaves out the partitions that have another leader epoch by now: a deposed leader does not have the newest records. */
     CompletableFuture<Void> fixEndOffsets(Progress seen, Map<TopicPartition, EndOffset> found);
 
+    /** It rises when the request changes, and {@link #fixEndOffsets} then fails. Receipts do not change it. */
+    int version(Progress seen);
+
+    /** Makes sure that the request's version is no longer the one that was seen. */
+    CompletableFuture<Void> raiseVersion(Progress seen);
+
     CompletableFuture<Void> report(Progress seen, int broker, Report report);
 
     /** Deletes the hashes and their secret. */

@@ -237,6 +237,21 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     @Override
+    public int version(Progress seen) {
+        return requireNonNull(
+                seen.versions().get(ErasureZNode.path(seen.erasure().id())));
+    }
+
+    @Override
+    public CompletableFuture<Void> raiseVersion(Progress seen) {
+        // Either failure means that another broker has written first.
+        CompletableFuture<Boolean> raised =
+                write(seen, List.of(set(seen, seen.erasure()))).thenApply(nothing -> true);
+        return Futures.orElse(Futures.orElse(raised, Code.BAD_VERSION, true), Code.NO_NODE, true)
+                .thenApply(done -> null);
+    }
+
+    @Override
     public CompletableFuture<Void> report(Progress seen, int broker, Report report) {
         String path = ErasureZNode.reportPath(seen.erasure().id(), broker);
         Integer version = seen.versions().get(path);
@@ -259,12 +274,8 @@ public final class StoreErasureStore implements ErasureStore {
         }));
     }
 
-    private static Write set(Progress seen, Erasure changed) {
-        String path = ErasureZNode.path(changed.id());
-        return Write.setData(
-                path,
-                ErasureZNode.encode(changed),
-                requireNonNull(seen.versions().get(path)));
+    private Write set(Progress seen, Erasure changed) {
+        return Write.setData(ErasureZNode.path(changed.id()), ErasureZNode.encode(changed), version(seen));
     }
 
     private CompletableFuture<Void> write(Progress seen, List<Write> writes) {

@@ -105,6 +105,17 @@ class ErasureStoreTest {
     }
 
     @Test
+    void shouldNotFixAnEndOffsetThatWasReadBeforeABrokerStarted() {
+        Progress before = read();
+
+        erasures.raiseVersion(before).join();
+        erasures.raiseVersion(before).join();
+
+        assertEquals(erasures.version(before) + 1, erasures.version(read()));
+        assertThrows(CompletionException.class, erasures.fixEndOffsets(before, Map.of(T0, new EndOffset(3, 0)))::join);
+    }
+
+    @Test
     void shouldDeleteHashesAndSecretButKeepTheReceipts() {
         Report report = sign();
         assertArrayEquals(KEYS.hashes(), erasures.keys(ID).join().orElseThrow().hashes());

@@ -20,14 +20,24 @@ final class EndOffsets {
     private final PartitionOffsets offsets;
     private final Loop loop;
     private final Map<TopicPartition, EndOffset> logEnds = new HashMap<>();
+    private int version;
 
     EndOffsets(PartitionOffsets offsets, Loop loop) {
         this.offsets = offsets;
         this.loop = loop;
     }
 
-    /** Leaves out the partitions that have no leader, or whose end is not committed yet. */
-    CompletableFuture<Map<TopicPartition, EndOffset>> find(MetadataImage image, List<TopicPartition> partitions) {
+    /**
+     * Leaves out the partitions that have no leader, or whose end is not committed yet.
+     *
+     * @param requestVersion the ends are read anew when it changes, because a broker may have started and erased beyond them
+     */
+    CompletableFuture<Map<TopicPartition, EndOffset>> find(
+            MetadataImage image, List<TopicPartition> partitions, int requestVersion) {
+        if (requestVersion != version) {
+            version = requestVersion;
+            logEnds.clear();
+        }
         logEnds.entrySet()
                 .removeIf(known ->
                         epoch(image, known.getKey()) != known.getValue().leaderEpoch());

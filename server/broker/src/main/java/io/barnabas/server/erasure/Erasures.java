@@ -110,7 +110,20 @@ public final class Erasures implements AutoCloseable {
 
     /** Reads the open erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. */
     public CompletableFuture<Void> load() {
-        return read(future -> future).thenCompose(nothing -> readErasedTopics());
+        return read(future -> future)
+                .thenCompose(nothing -> fenceEndOffsets())
+                .thenCompose(nothing -> readErasedTopics());
+    }
+
+    /** A log without an end offset is erased completely. So an offset that was read before this start must not be fixed any more. */
+    private CompletableFuture<Void> fenceEndOffsets() {
+        List<CompletableFuture<Void>> raised = open.values().stream()
+                .filter(each -> !each.unfixed().isEmpty())
+                .map(each -> store.raiseVersion(each.progress()))
+                .toList();
+        return raised.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : Futures.all(raised).thenCompose(nothing -> read(future -> future));
     }
 
     /** An erasure does not wait for an absent broker that is no replica, although that may still have an old log. */
@@ -287,10 +300,10 @@ public final class Erasures implements AutoCloseable {
         }
         search.running = true;
         search.offsets
-                .find(image, unfixed)
+                .find(image, unfixed, store.version(seen))
                 .thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedFuture(null)
-                        : written(store.fixEndOffsets(erasure.progress(), found)))
+                        : written(store.fixEndOffsets(seen, found)))
                 .whenComplete((nothing, thrown) -> {
                     search.running = false;
                     search.nextMs = loop.nowMs() + ROUND_MS;
