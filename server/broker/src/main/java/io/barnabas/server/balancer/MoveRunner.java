@@ -145,7 +145,7 @@ final class MoveRunner implements Survey.Own {
     }
 
     private long writeRate(Move move) {
-        long observed = requireNonNull(running.get(move.partition())).writeRate(loop.nowMs());
+        long observed = requireNonNull(running.get(move.partition())).writeRate();
         return Math.max(observed, rates.of(move.partition(), move.replicaBytes()));
     }
 

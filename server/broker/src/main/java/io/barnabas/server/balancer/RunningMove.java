@@ -28,7 +28,9 @@ final class RunningMove {
     private long progressMs;
     private int lastLeader = -1;
     private long lastLeaderBytes;
+    private long lastLookMs;
     private long grownBytes;
+    private long grownMs;
 
     /** Where a move stands. */
     enum Phase {
@@ -140,7 +142,12 @@ final class RunningMove {
             return;
         }
         long leaderBytes = source.bytes(move.partition());
-        grownBytes += stored.leader() == lastLeader ? Math.max(0, leaderBytes - lastLeaderBytes) : 0;
+        // A log that has shrunk was written too, but nobody knows how much. So that time does not count either.
+        if (stored.leader() == lastLeader && leaderBytes >= lastLeaderBytes) {
+            grownBytes += leaderBytes - lastLeaderBytes;
+            grownMs += nowMs - lastLookMs;
+        }
+        lastLookMs = nowMs;
         lastLeader = stored.leader();
         lastLeaderBytes = leaderBytes;
         copiedBytes = move.copies().keySet().stream()
@@ -154,11 +161,11 @@ final class RunningMove {
     }
 
     /**
-     * Bytes per second, by the growth of the leader's log. The planned rate is far too low for a compacted log, which has few bytes per
-     * offset. The writes could then use up the throttle, and the copy would never catch up.
+     * Bytes per second, by the growth of the leader's log in each round. Plans look too seldom for a log that is compacted often. Its
+     * writes could then use up the throttle, and the copy would never catch up.
      */
-    long writeRate(long nowMs) {
-        return Math.max(move.writeRate(), grownBytes * 1_000 / Math.max(1_000, nowMs - startMs));
+    long writeRate() {
+        return Math.max(move.writeRate(), grownBytes * 1_000 / Math.max(1_000, grownMs));
     }
 
     /** At most the planned bytes, although the partition may have grown. */

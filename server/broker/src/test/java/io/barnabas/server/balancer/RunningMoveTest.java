@@ -65,7 +65,7 @@ class RunningMoveTest {
         copy(1_000, 0, 2_000);
         copy(61_000, 0, 3_000);
 
-        assertEquals(40_000, run.writeRate(3_000));
+        assertEquals(60_000, run.writeRate());
     }
 
     @Test
