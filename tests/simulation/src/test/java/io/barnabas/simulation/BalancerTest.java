@@ -1,14 +1,25 @@
 package io.barnabas.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterPartitionReassignmentsRequestData;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.broker.Hooks;
+import io.barnabas.simulation.broker.SimBroker;
+import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.client.SimLoad;
+import io.barnabas.simulation.client.SimLoad.Kind;
+import io.barnabas.simulation.client.SimOperator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the balancer under faults, together with an operator. -Dsimulation.seeds sets 25 times the number of runs. */
@@ -40,6 +51,42 @@ class BalancerTest {
 
         // Then
         assertTrue(cases.keySet().containsAll(CASES), cases::toString);
+    }
+
+    @Test
+    void shouldEvenOutTheLeadersOnceItKnowsTheWriteRates() {
+        // Given that broker 0 leads all partitions, each with 200 kB/s
+        SimulatedCluster cluster = new SimulatedCluster(
+                1, 3, Map.of("log.segment.bytes", "1000000", "barnabas.balancer.interval.ms", "2000"), Hooks.NONE);
+        List<Integer> ids = List.of(0, 1, 2);
+        cluster.brokers().forEach(SimBroker::start);
+        assertTrue(cluster.runUntil(() -> cluster.brokers().stream().allMatch(SimBroker::isServing), 60_000));
+        cluster.brokers()
+                .get(0)
+                .configStore()
+                .alter(new ConfigEntity("clients/<default>"), none -> Map.of("producer_byte_rate", "200000"));
+        SimAdmin admin = new SimAdmin(cluster.network(), 10, ids);
+        admin.create("hot", List.of(ids, ids, ids));
+        ids.forEach(i ->
+                new SimLoad(cluster.network(), 12 + i, ids, new TopicPartition("hot", i), Kind.PRODUCE, 1).start());
+        cluster.run(2_000);
+
+        // When
+        new SimOperator(cluster.network(), 11, ids, admin).alter(new AlterBalancerRequestData().setMode("on"));
+
+        // Then
+        cluster.run(9_000);
+        assertEquals(List.of(0, 0, 0), leaders(cluster), "it measures for five intervals");
+        assertTrue(cluster.runUntil(() -> leaders(cluster).containsAll(ids), 10_000));
+        List<Integer> even = leaders(cluster);
+        assertFalse(cluster.runUntil(() -> !leaders(cluster).equals(even), 20_000), "the leaders stay");
+    }
+
+    private static List<Integer> leaders(SimulatedCluster cluster) {
+        MetadataImage image = cluster.brokers().get(0).broker().metadataCache().image();
+        return IntStream.range(0, 3)
+                .mapToObj(i -> image.partition("hot", i).leader())
+                .toList();
     }
 
     @Test

@@ -84,9 +84,9 @@ final class ActiveBalancer {
         this.parts = parts;
         this.loop = parts.loop();
         this.stored = stored;
-        this.rates = new WriteRates(parts.calls(), loop);
-        this.runner = new MoveRunner(parts, stored, rates);
         this.intervalMs = parts.config().get(BarnabasConfigs.BALANCER_INTERVAL_MS);
+        this.rates = new WriteRates(parts.calls(), loop, intervalMs);
+        this.runner = new MoveRunner(parts, stored, rates);
         this.deletionMs = 2 * parts.config().get(LogRetentionConfigs.LOG_SEGMENT_DELETE_DELAY_MS) + RETRY_MS;
         this.nextPlanMs = loop.nowMs();
         this.begun = stored.orders().task() == Task.BALANCE;
@@ -169,16 +169,20 @@ final class ActiveBalancer {
     }
 
     private CompletableFuture<Survey> measure() {
-        return rates.measure().thenCompose(nothing -> survey(stored.orders().drained()));
-    }
-
-    private CompletableFuture<Survey> survey(Set<Integer> drained) {
-        return Survey.take(parts, rates, runner, drained);
+        return rates.measure()
+                .thenCompose(logDirs -> Survey.take(
+                        parts, logDirs, rates, runner, stored.orders().drained()));
     }
 
     private Plan plan(Survey survey, Set<Goal> goals) {
         if (runner.hasRelievedVolume(deletionMs)) {
             goals.remove(Goal.VOLUMES);
+        }
+        // The next plans would undo leader changes that follow a burst. In the mode suggest a human decides, and cannot
+        // wait so long.
+        if (stored.orders().mode() == Mode.ON && !rates.isSettled() && goals.remove(Goal.LEADERS)) {
+            survey.addNote(
+                    "Leaders are not evened out yet: the mode on first measures the write rates for five intervals.");
         }
         long minBytes = parts.config().get(BarnabasConfigs.BALANCER_MIN_BYTES);
         return Planner.plan(survey.snapshot(), new Planner.Options(goals, minBytes, isBegun()));
@@ -254,7 +258,10 @@ final class ActiveBalancer {
         if (broker == OrderChanges.NO_BROKER) {
             return CompletableFuture.completedFuture(null);
         }
-        return survey(next.drained()).thenAccept(survey -> {
+        CompletableFuture<Survey> surveyed = parts.calls()
+                .allLogDirs()
+                .thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+        return surveyed.thenAccept(survey -> {
             Snapshot snapshot = survey.snapshot();
             if (!stored.orders().drained().contains(broker)
                     && !parts.calls().metadata().brokers().containsKey(broker)

@@ -91,6 +91,11 @@ final class ClusterCalls implements AutoCloseable {
         return Futures.all(answers).thenApply(nothing -> found);
     }
 
+    /** The same for all live brokers and all partitions. */
+    CompletableFuture<Map<Integer, LogDirs>> allLogDirs() {
+        return logDirs(metadata().brokers().keySet(), null);
+    }
+
     /** The running reassignments, whoever has started them. */
     CompletableFuture<Map<TopicPartition, ReplicaAssignment>> reassignments() {
         ApiMessage request = new ListPartitionReassignmentsRequestData()

@@ -146,7 +146,7 @@ final class MoveRunner implements Survey.Own {
 
     private long writeRate(Move move) {
         long observed = requireNonNull(running.get(move.partition())).writeRate();
-        return Math.max(observed, rates.of(move.partition(), move.replicaBytes()));
+        return Math.max(observed, rates.of(move.partition()));
     }
 
     private void end(RunningMove run, @Nullable String failure, long avoidMs) {

@@ -73,16 +73,17 @@ final class Survey {
     }
 
     /** Uses the write rates that were measured last. Fails if the controller does not answer. */
-    static CompletableFuture<Survey> take(BalancerParts parts, WriteRates rates, Own own, Set<Integer> drained) {
+    static CompletableFuture<Survey> take(
+            BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
         ClusterCalls calls = parts.calls();
-        return calls.logDirs(calls.metadata().brokers().keySet(), null)
-                .thenCompose(logDirs -> calls.reassignments().thenCompose(reassignments -> {
+        return calls.reassignments()
+                .thenCompose(reassignments -> {
                     MetadataImage image = calls.metadata();
                     return parts.loop()
                             .adopt(parts.encryption()
                                     .limits(image.topicNames(), image.brokers().keySet()))
                             .thenApply(limits -> new Survey(image, reassignments, logDirs, drained, limits));
-                }))
+                })
                 .thenApply(survey -> {
                     survey.image.forEachTopic(topic -> topic.partitions()
                             .forEach(each -> survey.add(
@@ -129,7 +130,7 @@ final class Survey {
                 replicas,
                 dirs,
                 bytes,
-                rates.of(name, bytes),
+                rates.of(name),
                 movable,
                 limits.barred(name.topic()).keySet()));
     }
@@ -235,7 +236,11 @@ final class Survey {
         return obstacles;
     }
 
-    /** Sentences about what limits the plan and needs an operator. */
+    void addNote(String sentence) {
+        notes.add(sentence);
+    }
+
+    /** Sentences about what limits the plan, and is no reason for a task to wait. */
     List<String> notes() {
         return notes;
     }

@@ -1,104 +1,100 @@
 package io.barnabas.server.balancer;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.PartitionImage;
+import io.barnabas.server.balancer.WriteRate.Sample;
 import io.barnabas.server.link.PartitionOffsets;
 import io.barnabas.server.loop.Loop;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures how fast partitions are written: the growth of the end offset, times the bytes per offset. The growth of the size would
- * mislead, because retention shrinks it.
- */
+/** Samples the logs of all leaders, and keeps the {@link WriteRate} of each partition. */
 final class WriteRates {
     private static final long MIN_SPAN_MS = 2_000;
-    /** The rates are means over about this time, once it has measured for that long. */
-    private static final long MEMORY_MS = 300_000;
+    /** The rates are means over about this many intervals between plans. */
+    private static final int INTERVALS = 5;
 
     private final ClusterCalls calls;
     private final Loop loop;
-    private Map<TopicPartition, Long> ends = Map.of();
+    private final long memoryMs;
+    private Map<TopicPartition, WriteRate> rates = Map.of();
+    private long begunMs;
     private long sampledMs;
-    private long observedMs;
-    /** Only partitions that are written. */
-    private Map<TopicPartition, Growth> growth = Map.of();
+    private @Nullable CompletableFuture<Map<Integer, LogDirs>> measurement;
 
-    private @Nullable CompletableFuture<Void> measurement;
-
-    /** @param offsets how many the log has */
-    private record Growth(double offsetsPerSecond, long offsets) {}
-
-    WriteRates(ClusterCalls calls, Loop loop) {
+    WriteRates(ClusterCalls calls, Loop loop, long intervalMs) {
         this.calls = calls;
         this.loop = loop;
+        this.memoryMs = INTERVALS * Math.max(MIN_SPAN_MS, intervalMs);
     }
 
-    /** Takes two seconds, unless there is an earlier sample of the right age. */
-    CompletableFuture<Void> measure() {
+    /** Takes two seconds, unless there is an earlier sample of the right age. Returns the log directories that it saw last. */
+    CompletableFuture<Map<Integer, LogDirs>> measure() {
         if (measurement == null || measurement.isDone()) {
-            boolean recent = !ends.isEmpty() && loop.nowMs() - sampledMs < MEMORY_MS;
+            boolean recent = !rates.isEmpty() && loop.nowMs() - sampledMs < memoryMs;
             measurement = (recent ? CompletableFuture.<Void>completedFuture(null) : begin())
                     .thenCompose(nothing -> loop.pause(sampledMs + MIN_SPAN_MS - loop.nowMs()))
-                    .thenCompose(nothing -> endOffsets())
-                    .thenCompose(this::update);
+                    .thenCompose(nothing -> sample());
         }
         return measurement;
     }
 
     /** Bytes per second; 0 if unknown. */
-    long of(TopicPartition partition, long logBytes) {
-        Growth known = growth.get(partition);
-        return known == null ? 0 : (long) (known.offsetsPerSecond() * logBytes / known.offsets());
+    long of(TopicPartition partition) {
+        WriteRate known = rates.get(partition);
+        return known == null ? 0 : (long) known.bytesPerSecond();
     }
 
     /** Whether no leader has told an offset. */
     boolean isBlind() {
-        return ends.isEmpty();
+        return rates.isEmpty();
+    }
+
+    /** Whether it has measured for so long that a short burst, as after a failover, has little weight. */
+    boolean isSettled() {
+        return sampledMs - begunMs >= memoryMs;
     }
 
     private CompletableFuture<Void> begin() {
-        return endOffsets().thenAccept(first -> {
-            ends = first;
-            sampledMs = loop.nowMs();
-            observedMs = 0;
-        });
+        rates = Map.of();
+        return sample().thenRun(() -> begunMs = sampledMs);
     }
 
-    private CompletableFuture<Map<TopicPartition, Long>> endOffsets() {
-        List<TopicPartition> all = new ArrayList<>();
+    private CompletableFuture<Map<Integer, LogDirs>> sample() {
+        Map<TopicPartition, PartitionImage> all = new HashMap<>();
         calls.metadata().forEachTopic(topic -> topic.partitions()
-                .forEach(partition -> all.add(new TopicPartition(topic.name(), partition.partitionIndex()))));
-        return calls.offsets(all, PartitionOffsets.LATEST);
+                .forEach(each -> all.put(new TopicPartition(topic.name(), each.partitionIndex()), each)));
+        return calls.offsets(all.keySet(), PartitionOffsets.EARLIEST)
+                .thenCompose(starts -> calls.offsets(starts.keySet(), PartitionOffsets.LATEST)
+                        .thenCompose(ends -> calls.allLogDirs().thenApply(logDirs -> {
+                            update(all, starts, ends, logDirs);
+                            return logDirs;
+                        })));
     }
 
-    private CompletableFuture<Void> update(Map<TopicPartition, Long> newEnds) {
-        long spanMs = Math.max(1, loop.nowMs() - sampledMs);
-        double weight = (double) spanMs / (spanMs + observedMs);
-        Map<TopicPartition, Double> rates = new HashMap<>();
-        newEnds.forEach((partition, end) -> {
-            Growth known = growth.get(partition);
-            double before = known == null ? 0 : known.offsetsPerSecond();
-            double recent = Math.max(0, end - ends.getOrDefault(partition, end)) * 1000.0 / spanMs;
-            double rate = weight * recent + (1 - weight) * before;
-            if (rate * MEMORY_MS >= 1000) {
-                rates.put(partition, rate);
+    /** A partition whose leader has not answered keeps its rate. */
+    private void update(
+            Map<TopicPartition, PartitionImage> all,
+            Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> ends,
+            Map<Integer, LogDirs> logDirs) {
+        sampledMs = loop.nowMs();
+        Map<TopicPartition, WriteRate> next = new HashMap<>();
+        all.forEach((name, partition) -> {
+            WriteRate rate = rates.get(name);
+            Long start = starts.get(name);
+            Long end = ends.get(name);
+            LogDirs dirs = logDirs.get(partition.leader());
+            if (start != null && end != null && dirs != null && dirs.logs().containsKey(name)) {
+                Sample sample = new Sample(sampledMs, partition.leader(), start, end, dirs.bytes(name));
+                rate = rate == null ? new WriteRate(sample) : rate.with(sample, memoryMs);
+            }
+            if (rate != null) {
+                next.put(name, rate);
             }
         });
-        ends = newEnds;
-        sampledMs += spanMs;
-        observedMs = Math.min(MEMORY_MS, observedMs + spanMs);
-        return calls.offsets(rates.keySet(), PartitionOffsets.EARLIEST).thenAccept(starts -> {
-            Map<TopicPartition, Growth> measured = new HashMap<>();
-            starts.forEach((partition, start) -> measured.put(
-                    partition,
-                    new Growth(
-                            rates.getOrDefault(partition, 0.0),
-                            Math.max(1, newEnds.getOrDefault(partition, start) - start))));
-            growth = measured;
-        });
+        rates = next;
     }
 }

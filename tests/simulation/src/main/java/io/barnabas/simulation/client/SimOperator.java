@@ -163,7 +163,7 @@ public final class SimOperator extends SimClient {
     }
 
     /** Repeats the request until the balancer has got it, or the faults have ended. */
-    private void alter(AlterBalancerRequestData request) {
+    public void alter(AlterBalancerRequestData request) {
         if (lastMode != null) {
             return;
         }

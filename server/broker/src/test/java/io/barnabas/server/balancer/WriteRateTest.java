@@ -1,0 +1,47 @@
+package io.barnabas.server.balancer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.server.balancer.WriteRate.Sample;
+import org.junit.jupiter.api.Test;
+
+class WriteRateTest {
+    private static final long MEMORY_MS = 4_000;
+
+    /** A thousand records of 50 kB. */
+    private WriteRate rate = new WriteRate(new Sample(0, 1, 0, 1_000, 50_000_000));
+
+    private double after(long second, int leader, long start, long end, long bytes) {
+        rate = rate.with(new Sample(1_000 * second, leader, start, end, bytes), MEMORY_MS);
+        return rate.bytesPerSecond();
+    }
+
+    @Test
+    void shouldNotTakeNewRecordsForAsLargeAsOldOnes() {
+        assertEquals(100, after(2, 1, 0, 1_002, 50_000_200));
+    }
+
+    @Test
+    void shouldEstimateFromOffsetsWhenRetentionHidesTheGrowth() {
+        assertEquals(500_000, after(2, 1, 500, 1_020, 26_000_000));
+    }
+
+    @Test
+    void shouldKeepItsRateWhileTheSamplesCannotTell() {
+        after(1, 1, 0, 1_001, 50_000_100);
+
+        assertEquals(100, after(2, 1, 0, 1_002, 7_000), "compacted");
+        assertEquals(100, after(3, 2, 0, 1_003, 50_000_300), "another leader, which has not compacted yet");
+        assertEquals(100, after(4, 2, 1_004, 1_004, 0), "all records deleted");
+        assertEquals(100, after(5, 2, 0, 1, 100), "a new topic of that name");
+        assertEquals(200, after(6, 2, 0, 4, 400));
+    }
+
+    @Test
+    void shouldForgetOldWrites() {
+        assertEquals(1_000, after(100, 1, 0, 1_100, 50_100_000));
+
+        assertEquals(500, after(104, 1, 0, 1_100, 50_100_000));
+        assertEquals(250, after(108, 1, 0, 1_100, 50_100_000));
+    }
+}
