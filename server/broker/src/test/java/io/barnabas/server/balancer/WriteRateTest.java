@@ -23,7 +23,24 @@ class WriteRateTest {
 
     @Test
     void shouldEstimateFromOffsetsWhenRetentionHidesTheGrowth() {
-        assertEquals(500_000, after(2, 1, 500, 1_020, 26_000_000));
+        after(1, 1, 0, 1_010, 50_500_000);
+
+        assertEquals(500_000, after(2, 1, 500, 1_020, 26_000_000), "the log has shrunk");
+        assertEquals(500_000, after(3, 1, 509, 1_030, 26_050_000), "it has hardly grown");
+    }
+
+    @Test
+    void shouldFollowSmallerRecordsAlthoughRetentionAlwaysHidesTheGrowth() {
+        after(4, 1, 0, 1_040, 52_000_000);
+
+        assertEquals((500_000 + 100_000) / 2, after(8, 1, 2_040, 5_040, 300_000));
+    }
+
+    @Test
+    void shouldNotBeMisledByDeleteRecords() {
+        assertEquals(500_000, after(1, 1, 1_009, 1_010, 50_500_000), "its segment stays");
+        assertEquals(500_000, after(2, 1, 1_019, 1_020, 51_000_000));
+        assertEquals(500_000, after(3, 1, 1_029, 1_030, 20_000_000), "a segment is deleted");
     }
 
     @Test
