@@ -86,8 +86,11 @@ final class Repairs {
      * @param subject names the partition
      */
     Stream<String> drainObstacles(Function<TopicPartition, String> subject) {
+        // A partition that waits for a broker that is down is no obstacle, unless its return would not be enough.
+        long members =
+                placement.hosts.stream().filter(host -> !host.broker.drained()).count();
         return placement.hosts.stream().filter(host -> host.broker.drained()).flatMap(host -> host.parts.stream()
-                .filter(Repairs::mayDrain)
+                .filter(part -> mayDrain(part) || part.hosts.length > members)
                 .limit(1)
                 .map(part -> subject.apply(part.origin.name()) + " cannot leave " + host + ": " + obstacle(part, host)
                         + "."));

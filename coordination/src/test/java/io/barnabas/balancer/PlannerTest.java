@@ -219,6 +219,17 @@ class PlannerTest {
     }
 
     @Test
+    void shouldRefuseADrainThatLeavesTooFewBrokersAlsoWhileOneIsDown() {
+        cluster.brokers("a", "a", "a")
+                .add(1, MB, 0, 1, 2, 3)
+                .state(1, false, false, false)
+                .drain(3);
+        assertTrue(whyNot(cluster).orElseThrow().contains("it has 3 replicas"));
+
+        assertEquals(Optional.empty(), whyNot(cluster.brokers("a")), "it only has to wait for broker 1");
+    }
+
+    @Test
     void shouldMoveNoEncryptedReplicaToABrokerThatCannotEncrypt() {
         // Given
         cluster.brokers("a", "a", "b").add(1, MB, 0, 1, 2);
