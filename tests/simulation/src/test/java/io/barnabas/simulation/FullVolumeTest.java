@@ -2,6 +2,7 @@ package io.barnabas.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -74,6 +75,29 @@ class FullVolumeTest {
 
         // When, Then
         assertThrows(IOException.class, this::started);
+    }
+
+    @Test
+    void shouldLoadALogLaterWhoseRecoveryDoesNotFit() throws IOException {
+        // Given
+        TopicPartition damaged = new TopicPartition("a", 0);
+        try (LogManager before = started()) {
+            before.getOrCreateLog(TP, Optional.empty());
+            before.getOrCreateLog(damaged, Optional.of(new Uuid(1, 2)));
+        }
+        Files.delete(directory.resolve("a-0/00000000000000000000.log"));
+        volume.fill(0);
+        LogManager manager = started();
+        assertEquals(
+                List.of(TP),
+                manager.allLogs().stream().map(UnifiedLog::topicPartition).toList());
+
+        // When
+        volume.makeRoom();
+        manager.upkeep().retry(false);
+
+        // Then
+        assertTrue(manager.getLog(damaged).isPresent());
     }
 
     @Test

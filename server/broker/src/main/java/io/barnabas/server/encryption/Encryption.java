@@ -90,7 +90,7 @@ public final class Encryption {
 
     /** Call once, when the logs are being loaded. */
     public void start() {
-        // Without a master key, only logs that wait for an erasure can be postponed.
+        // Without a master key, only logs that wait for an erasure or for room can be postponed.
         long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);
         var unused = rewrites.thread()
                 .scheduleWithFixedDelay(

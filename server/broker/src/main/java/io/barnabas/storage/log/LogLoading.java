@@ -270,18 +270,12 @@ final class LogLoading {
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
         } catch (LoadPostponedException e) {
-            postpone(job, e.getMessage());
-            jobs.remove(tp);
-            listener.onFailed(tp);
+            takeOffline(job, e.getMessage());
         } catch (IOException e) {
-            // A log whose creation was interrupted has no segment. If there is no room for one, it is created later.
-            Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(tp));
-            if (!NoSpace.isIn(e) || !LogLoader.list(directory).isEmpty()) {
+            if (!NoSpace.isIn(e)) {
                 throw e;
             }
-            PlatformFiles.deleteIfExists(directory);
-            settle(job);
-            listener.onSettled(tp);
+            onNoSpace(job, e);
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "Could not load the log of {} in {}. Continuing with the other logs",
@@ -294,6 +288,27 @@ final class LogLoading {
             jobs.remove(tp);
             listener.onFailed(tp);
         }
+    }
+
+    /** A full volume is no failure of the directory, so the other logs are still loaded. */
+    private void onNoSpace(LoadJob job, IOException failure) throws IOException {
+        Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition()));
+        if (LogLoader.list(directory).isEmpty()) {
+            // Its creation was interrupted. It is created again when it is needed.
+            PlatformFiles.deleteIfExists(directory);
+            settle(job);
+            listener.onSettled(job.topicPartition());
+        } else if (NoSpace.lacksDescriptors(failure)) {
+            throw failure;
+        } else {
+            takeOffline(job, failure.toString());
+        }
+    }
+
+    private void takeOffline(LoadJob job, String reason) {
+        postpone(job, reason);
+        jobs.remove(job.topicPartition());
+        listener.onFailed(job.topicPartition());
     }
 
     private void postpone(LoadJob job, String reason) {
