@@ -241,6 +241,8 @@ final class LocalLog {
     /** Deletes everything. The log continues at {@code offset}. Returns the removed segments. */
     List<LogSegment> truncateFullyAndStartAt(long offset) throws IOException {
         marks.removeAbove(directory, -1);
+        // Until the old segments are gone, recovery must not take the distance to the new one for a gap of compaction.
+        marks.add(directory, offset);
         List<LogSegment> gone = new ArrayList<>(segments.all());
         LogSegment replaced = segments.floor(offset);
         if (replaced != null && replaced.baseOffset() == offset) {
@@ -252,6 +254,11 @@ final class LocalLog {
         logEndOffset = new LogOffsetMetadata(offset, offset, 0);
         recoveryPoint = Math.min(recoveryPoint, offset);
         return gone;
+    }
+
+    /** The segments that {@link #truncateFullyAndStartAt} has returned are deleted. */
+    void onRestarted(long offset) throws IOException {
+        marks.removeUpTo(directory, offset);
     }
 
     /** The configuration of a new segment. */

@@ -134,6 +134,7 @@ final class LogTruncation {
         List<LogSegment> gone = local.truncateFullyAndStartAt(newOffset);
         deleter.delete(gone);
         log.epochs.clearAndFlush();
+        local.onRestarted(newOffset);
         log.producers.snapshots().truncateFullyAndStartAt(log.producers.manager(), newOffset);
         log.offsets.moveLogStartOffset(newOffset);
         onTruncated(0);

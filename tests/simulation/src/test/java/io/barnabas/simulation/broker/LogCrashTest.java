@@ -29,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -64,6 +65,13 @@ class LogCrashTest {
     Stream<DynamicTest> shouldKeepAMovedLogWhenThePowerFails() {
         return LongStream.rangeClosed(1, 20)
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Machine(seed).move()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldLeaveNoHoleWhenAFullTruncationIsInterrupted() {
+        return IntStream.rangeClosed(1, 50)
+                .mapToObj(operations -> DynamicTest.dynamicTest(
+                        "after " + operations + " operations", () -> new Machine(1).startAnew(operations)));
     }
 
     private static final class Machine {
@@ -130,6 +138,29 @@ class LogCrashTest {
             logs = startWithBothDirectories(new SimProcess("broker", 0));
             assertTrue(logs.isIn(logs.getOrCreate(partition, TOPIC_ID, false), "/d1"));
             assertEquals(20, logs.log(partition).logEndOffset());
+        }
+
+        void startAnew(int operations) throws IOException {
+            // Given
+            SimProcess process = new SimProcess("broker", 0);
+            SimLogs logs = startWithBothDirectories(process);
+            logs.prefer(partition, "/d0");
+            logs.getOrCreate(partition, TOPIC_ID, true);
+            WatchedLog log = logs.log(partition);
+            for (int offset = 0; offset < 10; offset++) {
+                log.appendAsFollower(batch(offset, 0));
+            }
+
+            // When
+            volume.failAfter(operations, () -> {});
+            isServed(() -> log.truncateFullyAndStartAt(100));
+            process.end();
+
+            // Then it is the old log or the new one
+            logs = startWithBothDirectories(new SimProcess("broker", 0));
+            logs.getOrCreate(partition, TOPIC_ID, false);
+            WatchedLog loaded = logs.log(partition);
+            assertEquals(loaded.logStartOffset() == 100 ? 100 : 10, loaded.logEndOffset());
         }
 
         private SimLogs startWithBothDirectories(SimProcess process) throws IOException {
