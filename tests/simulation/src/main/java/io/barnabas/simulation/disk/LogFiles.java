@@ -3,11 +3,14 @@ package io.barnabas.simulation.disk;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -33,6 +36,8 @@ public final class LogFiles {
     private boolean hasLoss;
     private boolean hasMoved;
     private long intactEnd;
+    /** The first offset of the last records that a follower has tried to append. */
+    private long copiedFrom = -1;
 
     /** The batches of one file, up to the first damaged one. Only appended bytes are parsed again. */
     private static final class Segment {
@@ -75,7 +80,13 @@ public final class LogFiles {
         lostFrom = Long.MAX_VALUE;
         hasLoss = false;
         seenChanges = -1;
-        return RecoveryCheck.whatIsWrong(log, this, intactEnd, lostOffset);
+        return RecoveryCheck.whatIsWrong(log, this, intactEnd, lostOffset, copiedFrom);
+    }
+
+    /** A follower is about to append these records. */
+    void onCopy(MemoryRecords records) {
+        Iterator<RecordBatch> batches = records.batches().iterator();
+        copiedFrom = batches.hasNext() ? batches.next().baseOffset() : copiedFrom;
     }
 
     /** The log is about to be copied to the other directory. */

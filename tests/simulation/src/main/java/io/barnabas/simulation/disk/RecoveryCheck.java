@@ -20,13 +20,15 @@ final class RecoveryCheck {
      *
      * @param intactEnd the end of the intact batches before the recovery
      * @param lostOffset the first offset that a power failure has lost, {@link Long#MAX_VALUE} if there is none
+     * @param copiedFrom the first offset of the last append that was tried as a follower
      */
-    static String whatIsWrong(UnifiedLog log, LogFiles files, long intactEnd, long lostOffset) {
+    static String whatIsWrong(UnifiedLog log, LogFiles files, long intactEnd, long lostOffset, long copiedFrom) {
         List<StoredBatch> batches = files.batches();
         long end = log.logEndOffset();
-        // A follower that copies a compacted log may roll behind a gap, and a power failure may leave that segment
-        // empty.
-        boolean endsInAGap = log.config().compact() && end == lostOffset && end > files.endOffset();
+        // A follower that copies a compacted log may roll behind a gap, and a power failure or a failed append may
+        // leave that segment empty.
+        boolean endsInAGap =
+                log.config().compact() && (end == lostOffset || end == copiedFrom) && end > files.endOffset();
         if (end < intactEnd || (end != files.endOffset() && !endsInAGap)) {
             return "it ends at " + end + ", but its batches end at " + files.endOffset() + " and were intact below "
                     + intactEnd;

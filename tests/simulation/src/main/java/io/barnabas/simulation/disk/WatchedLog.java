@@ -63,6 +63,7 @@ public final class WatchedLog extends ForwardingLog {
     @Override
     public LogAppendInfo appendAsFollower(MemoryRecords records) {
         disk.throwIfAppendFails(real.topicPartition(), records);
+        files.onCopy(records);
         return real.appendAsFollower(records);
     }
 
