@@ -135,8 +135,9 @@ public final class SimOperator extends SimClient {
         int broker = anyBroker();
         switch (random.nextInt(7)) {
             case 0 -> admin.reassign(partition);
+            // The balancer never raises these rates. So they must exceed what a leader sends to its in-sync replicas.
             case 1, 2 ->
-                configure(broker, BROKER, "" + broker, any(RATES), ConfigOp.Type.SET, 2 + random.nextInt(20) + "000");
+                configure(broker, BROKER, "" + broker, any(RATES), ConfigOp.Type.SET, 6 + random.nextInt(20) + "000");
             case 3 -> configure(broker, BROKER, "" + broker, any(RATES), ConfigOp.Type.DELETE, null);
             case 4 ->
                 configure(broker, TOPIC, partition.topic(), any(LISTS), ConfigOp.Type.APPEND, "0:" + otherBroker++);
