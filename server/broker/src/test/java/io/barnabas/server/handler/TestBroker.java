@@ -111,6 +111,7 @@ public final class TestBroker implements AutoCloseable {
     final BrokerFeatures features;
     private final ExecutorService controllerThread = Executors.newSingleThreadExecutor();
     private final LogManager logManager;
+    private final LogManagerLogs logs;
     private final SocketServer socketServer;
 
     public TestBroker(Path logDir, Map<String, String> settings) throws IOException {
@@ -125,9 +126,10 @@ public final class TestBroker implements AutoCloseable {
         TopicOverrides overrides = new TopicOverrides(cluster, 10_000);
         overrides.start(logManager::updateTopicConfig);
         logManager.startup(overrides);
+        logs = new LogManagerLogs(logManager, overrides);
         replicaManager = new ReplicaManager(
                 new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000),
-                new LogManagerLogs(logManager, overrides),
+                logs,
                 metadataCache,
                 new RequestTimer(scheduler),
                 ReplicaPeers.none(() -> -1),
@@ -201,7 +203,7 @@ public final class TestBroker implements AutoCloseable {
         return new BrokerPorts(
                 coordination(),
                 (broker, endPoint, clientId) -> linksInUse.open(broker, endPoint, clientId),
-                null,
+                logs,
                 LogServices.of(
                         FakeCluster.BROKER_ID,
                         new LogRewrites(
