@@ -101,6 +101,8 @@ public final class Events {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
                     action.accept(record);
                     read++;
+                    // The limit is for a stall. A slow machine needs longer for gigabytes.
+                    deadline = System.nanoTime() + READ_LIMIT.toNanos();
                 }
             }
         }
