@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -23,13 +24,21 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 
 /** Wraps Apache's admin client to manage topics and to query leaders, in-sync replicas and the controller. */
 public final class ClusterAdmin implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    /** Every release of Apache's in these tests has this version. */
+    private static final int METADATA_VERSION = 9;
+
     private final Admin admin;
     private final BrokerCluster cluster;
+    private final boolean isPlaintext;
 
     public ClusterAdmin(BrokerCluster cluster) {
         this(cluster, Map.of());
@@ -38,6 +47,7 @@ public final class ClusterAdmin implements AutoCloseable {
     /** Creates the client with additional settings. */
     public ClusterAdmin(BrokerCluster cluster, Map<String, String> further) {
         this.cluster = cluster;
+        this.isPlaintext = !further.containsKey("security.protocol");
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "bootstrap.servers", cluster.bootstrap(),
                 "request.timeout.ms", "5000",
@@ -79,6 +89,15 @@ public final class ClusterAdmin implements AutoCloseable {
         }
         awaitInSync(topic.name(), replicas);
         awaitServed(topic.name());
+        if (isPlaintext) {
+            Await.until(
+                    "every broker knows " + topic.name(),
+                    LIMIT,
+                    () -> askEachBroker(topic.name())
+                            .allMatch(
+                                    answer -> answer.topics().find(topic.name()).errorCode() == 0),
+                    cluster::state);
+        }
     }
 
     public Map<Integer, TopicPartitionInfo> describe(String topic) {
@@ -126,11 +145,13 @@ public final class ClusterAdmin implements AutoCloseable {
                 cluster::state);
     }
 
+    /** Returns when every live broker names this leader, -1 for none. */
     public void awaitLeader(String topic, int partition, int broker) {
         Await.until(
                 "broker " + broker + " leads " + topic + "-" + partition,
                 LIMIT,
-                () -> leader(topic, partition) == broker,
+                () -> askEachBroker(topic).allMatch(answer -> answer.topics().find(topic).partitions().stream()
+                        .anyMatch(each -> each.partitionIndex() == partition && each.leaderId() == broker)),
                 () -> describe(topic) + "\n" + cluster.state());
     }
 
@@ -149,17 +170,38 @@ public final class ClusterAdmin implements AutoCloseable {
         return found[0];
     }
 
-    /** Returns when the brokers know of exactly these live brokers. */
+    /** Returns when each of these brokers knows of exactly these live brokers. */
     public void awaitBrokers(Integer... ids) {
         Set<Integer> expected = Set.copyOf(Arrays.asList(ids));
         Await.until(
                 "the brokers are " + expected,
                 LIMIT,
-                () -> get(admin.describeCluster().nodes()).stream()
-                        .map(Node::id)
+                () -> askEachBroker().allMatch(answer -> answer.brokers().stream()
+                        .map(MetadataResponseBroker::nodeId)
                         .collect(Collectors.toSet())
-                        .equals(expected),
+                        .equals(expected)),
                 cluster::state);
+    }
+
+    /**
+     * Returns the metadata of each live broker; needs a plaintext listener. The admin client asks any broker, but the controller's
+     * updates do not reach all at once. If a late one names a dead leader, that client waits for it until the call times out.
+     */
+    private Stream<MetadataResponseData> askEachBroker(String... topics) {
+        MetadataRequestData request = new MetadataRequestData()
+                .setAllowAutoTopicCreation(false)
+                .setTopics(Arrays.stream(topics)
+                        .map(name -> new MetadataRequestTopic().setName(name))
+                        .toList());
+        Collection<Node> live = get(admin.describeCluster().nodes());
+        if (live.isEmpty()) {
+            throw new IllegalStateException("the broker that answered has no metadata yet");
+        }
+        return live.stream().map(node -> {
+            try (WireClient client = new WireClient(node.host(), node.port(), "cluster-admin")) {
+                return (MetadataResponseData) client.ask(request, METADATA_VERSION);
+            }
+        });
     }
 
     /** Elects the preferred replica of each partition and waits until it is the leader. */

@@ -107,6 +107,7 @@ class MixedClusterIT {
                 // The other kind takes over as controller, as leaders and as coordinators.
                 cluster.broker(1).kill();
                 awaitProgress(orders, events, groups);
+                admin.awaitBrokers(2, 3);
                 assertFalse(admin.controller() == 1, "the controller moved");
                 cluster.broker(1).start(first.other());
                 awaitInSync();

@@ -113,6 +113,7 @@ class ReplicationIT {
                 assertEquals(
                         4, ClusterAdmin.get(deleted.lowWatermarks().get(TP)).lowWatermark());
                 cluster.broker(1).kill();
+                admin.awaitBrokers(2, 3);
                 Await.until("another broker leads", LIMIT, () -> Set.of(2, 3).contains(admin.leader("orders", 0)));
                 assertEquals(4, earliest(admin), "the low watermark was everybody's");
             }

@@ -26,9 +26,13 @@ public final class WireClient implements AutoCloseable {
     private int correlationId;
 
     public WireClient(int port, String clientId) {
+        this("127.0.0.1", port, clientId);
+    }
+
+    WireClient(String host, int port, String clientId) {
         this.clientId = clientId;
         try {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), LIMIT_MS);
+            socket.connect(new InetSocketAddress(host, port), LIMIT_MS);
             socket.setSoTimeout(LIMIT_MS);
             socket.setTcpNoDelay(true);
         } catch (IOException e) {
