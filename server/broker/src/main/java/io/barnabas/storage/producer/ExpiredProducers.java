@@ -52,6 +52,7 @@ final class ExpiredProducers {
             ProducerStateEntry entry = new ProducerStateEntry(ring[2 * i]);
             entry.addBatch(
                     (short) (position >> Integer.SIZE),
+                    RecordBatch.NO_PARTITION_LEADER_EPOCH,
                     new BatchMetadata(lastSequence, 0, 0, RecordBatch.NO_TIMESTAMP));
             entries.add(entry);
         }

@@ -1,5 +1,6 @@
 package io.barnabas.storage.producer;
 
+import io.barnabas.common.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -71,7 +72,10 @@ public final class ProducerSnapshotFile {
         ProducerStateEntry entry =
                 new ProducerStateEntry(producerId, epoch, coordinatorEpoch, timestamp, txnFirstOffset);
         if (lastOffset >= 0) {
-            entry.addBatch(epoch, new BatchMetadata(lastSequence, lastOffset, offsetDelta, timestamp));
+            entry.addBatch(
+                    epoch,
+                    RecordBatch.NO_PARTITION_LEADER_EPOCH,
+                    new BatchMetadata(lastSequence, lastOffset, offsetDelta, timestamp));
         }
         return entry;
     }

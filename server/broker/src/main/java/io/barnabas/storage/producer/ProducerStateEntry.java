@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 
 /** The state of one producer in a partition: its epoch, its last five batches and its open transaction. */
 public final class ProducerStateEntry {
-    /** As many as a producer may have in flight. */
+    /** As many as a producer may have in flight on one connection. */
     public static final int NUM_BATCHES_TO_RETAIN = 5;
 
     /** No coordinator has written a marker for this producer. */
@@ -24,8 +24,11 @@ public final class ProducerStateEntry {
     private long lastTimestamp;
     private long currentTxnFirstOffset;
 
-    /** Whether the oldest batch comes from a snapshot, which has dropped the ones before it. */
-    private boolean isFromSnapshot;
+    /** The leader epoch of the last batch, or -1. A snapshot does not have it. */
+    private int leaderEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
+
+    /** The batch from a snapshot, or the first one after the latest change of the leader epoch. Null if there was neither. */
+    private BatchMetadata firstAfterChange;
 
     ProducerStateEntry(long producerId) {
         this(producerId, RecordBatch.NO_PRODUCER_EPOCH, NO_COORDINATOR_EPOCH, RecordBatch.NO_TIMESTAMP, NO_OFFSET);
@@ -119,23 +122,27 @@ public final class ProducerStateEntry {
         return null;
     }
 
-    /** Returns the highest offset at which the batch can end if a snapshot has dropped it, or a negative number. */
+    /** Returns the highest offset at which the batch can end if an earlier leader has written it, or a negative number. */
     long maxOffsetIfForgotten(RecordBatch batch) {
-        if (!isFromSnapshot || batches.size() == NUM_BATCHES_TO_RETAIN) {
-            return NO_OFFSET;
-        }
-        BatchMetadata oldest = batches.getFirst();
-        return Verifications.isAfter(oldest.firstSeq(), batch.lastSequence())
-                ? oldest.firstOffset() - Sequences.decrement(oldest.firstSeq(), batch.lastSequence())
+        int sequence = batch.lastSequence();
+        // Both must be later. When the numbers have wrapped around, a new batch can seem to precede firstAfterChange.
+        return firstAfterChange != null
+                        && Verifications.isAfter(firstAfterChange.firstSeq(), sequence)
+                        && Verifications.isAfter(batches.getFirst().firstSeq(), sequence)
+                ? firstAfterChange.firstOffset() - Sequences.decrement(firstAfterChange.firstSeq(), sequence)
                 : NO_OFFSET;
     }
 
     void onLoadedFromSnapshot() {
-        isFromSnapshot = !batches.isEmpty();
+        firstAfterChange = batches.peekFirst();
     }
 
-    void addBatch(short epoch, BatchMetadata batch) {
+    void addBatch(short epoch, int batchLeaderEpoch, BatchMetadata batch) {
         adoptEpoch(epoch);
+        if (batchLeaderEpoch != leaderEpoch && !batches.isEmpty()) {
+            firstAfterChange = batch;
+        }
+        leaderEpoch = batchLeaderEpoch;
         if (batches.size() == NUM_BATCHES_TO_RETAIN) {
             batches.removeFirst();
         }
@@ -157,7 +164,7 @@ public final class ProducerStateEntry {
     private void adoptEpoch(short epoch) {
         if (epoch != producerEpoch) {
             batches.clear();
-            isFromSnapshot = false;
+            firstAfterChange = null;
             producerEpoch = epoch;
         }
     }

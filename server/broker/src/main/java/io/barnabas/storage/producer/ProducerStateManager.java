@@ -185,6 +185,7 @@ public final class ProducerStateManager {
         ProducerStateEntry entry = producers.computeIfAbsent(batch.producerId(), ProducerStateEntry::new);
         entry.addBatch(
                 batch.producerEpoch(),
+                batch.partitionLeaderEpoch(),
                 new BatchMetadata(
                         batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
         if (batch.isTransactional() && !entry.hasOngoingTransaction()) {

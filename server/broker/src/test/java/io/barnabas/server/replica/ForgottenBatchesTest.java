@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,34 @@ class ForgottenBatchesTest {
                         .map(each -> each.appends().get(0).info().firstOffset())
                         .toList());
         assertEquals(end + RECORDS, log.logEndOffset());
+    }
+
+    @Test
+    void shouldFindTheBatchesOfEarlierLeadersAfterManyNewOnes() {
+        // Given: batches 5 to 11 in one leader epoch, and 12 to 18 in the next
+        for (int i = 5; i < 19; i++) {
+            if (i == 12) {
+                broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 1, List.of(0), 0), (short) 7);
+            }
+            offsets.add(produce(1, i * RECORDS).appends().get(0).info().firstOffset());
+        }
+        long end = log.logEndOffset();
+
+        // When
+        List<ReplicaFixture.Produce> repeated =
+                IntStream.range(0, 12).mapToObj(i -> produce(1, i * RECORDS)).toList();
+        var ofThisLeader = produce(1, 12 * RECORDS);
+        assertEquals(1, ofThisLeader.completed, "without a search");
+        disk.run();
+
+        // Then
+        assertEquals(
+                offsets.subList(0, 12),
+                repeated.stream()
+                        .map(each -> each.appends().get(0).info().firstOffset())
+                        .toList());
+        assertEquals(List.of(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER), ofThisLeader.errors());
+        assertEquals(end, log.logEndOffset());
     }
 
     @Test

@@ -68,6 +68,26 @@ class ProducerStateManagerTest {
     }
 
     @Test
+    void shouldNotTakeAGapForAnOldBatchWhenTheNumbersHaveWrapped() {
+        // Given: 50 is the first number of the second leader, and the numbers have come round to 40
+        append(data(1, 49, 1));
+        append(builder(PRODUCER, 1, 50, 1).partitionLeaderEpoch(7).build().firstBatch());
+        assertThrows(ForgottenBatchException.class, () -> append(data(1, 45, 1)));
+        for (int sequence = 35; sequence <= 40; sequence++) {
+            producers.replay(builder(PRODUCER, 1, sequence, 1)
+                    .partitionLeaderEpoch(7)
+                    .build()
+                    .firstBatch());
+        }
+
+        // When
+        ApiException gap = assertThrows(ApiException.class, () -> append(data(1, 45, 1)));
+
+        // Then
+        assertEquals(ApiException.class, gap.getClass(), "no search, which would find the number of the first round");
+    }
+
+    @Test
     void shouldFenceOlderEpochsAndStartNewOnesAtZero() {
         append(data(3, 0, 1));
         expect(Errors.INVALID_PRODUCER_EPOCH, data(2, 1, 1));

@@ -10,6 +10,7 @@ import org.apache.kafka.common.record.MemoryRecords;
 /** A producer with an id, and the batches that it has sent. */
 final class Producer {
     private static final int REMEMBERED = 8;
+    private static final int KNOWN_TO_APACHE = 5;
 
     /** The producer fields of a batch. */
     record Stamp(long id, short epoch, int sequence, boolean transactional) {
@@ -76,13 +77,13 @@ final class Producer {
             sequences.put(partition, last == Integer.MAX_VALUE ? 0 : last + 1);
             List<MemoryRecords> batches = sent.computeIfAbsent(partition, first -> new ArrayList<>());
             batches.add(records);
-            if (batches.size() > REMEMBERED) {
+            if (batches.size() > (restarted ? KNOWN_TO_APACHE : REMEMBERED)) {
                 batches.remove(0);
             }
         }
     }
 
-    /** After a restart Apache's broker may know only the last batch of each producer. */
+    /** After a restart Apache's broker may know only the last batch of each producer. Ours finds the older ones too. */
     void onRestart() {
         restarted = true;
         sent.values().forEach(batches -> batches.subList(0, Math.max(0, batches.size() - 1))
