@@ -424,6 +424,7 @@ public final class Broker {
 
     /** Has the controller move leaderships away from this broker. Blocks: see {@link ControlledShutdown}. */
     public void controlledShutdown() {
+        replicaManager.beginHandover();
         new ControlledShutdown(
                         brokerId,
                         ports.coordination()::brokerEpoch,

@@ -66,6 +66,8 @@ public final class ReplicaManager {
     /** Whether {@link #fence} waits for the controller's current request. Records are refused meanwhile. */
     private volatile boolean isFencing;
 
+    private volatile boolean isHandingOver;
+
     /**
      * @param config this broker's id and limits
      * @param logs its logs
@@ -238,6 +240,16 @@ public final class ReplicaManager {
     /** Sets a listener for the names of deleted topics. It must not block. */
     public void addTopicDeletionListener(Consumer<String> listener) {
         topicDeletionListeners.add(listener);
+    }
+
+    /** The controlled shutdown begins. */
+    public void beginHandover() {
+        isHandingOver = true;
+    }
+
+    /** Whether this broker is about to lose its leaderships, because it shuts down. */
+    public boolean isHandingOver() {
+        return isHandingOver;
     }
 
     /** Appends the records of a Produce request and notifies the operation when it is complete. Never blocks. */

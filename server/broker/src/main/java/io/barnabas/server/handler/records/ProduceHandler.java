@@ -81,10 +81,14 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         return 11;
     }
 
-    /** With acks=0, only the answer to its next request can tell a producer that its records are written. */
+    /**
+     * With acks=0, only the answer to its next request can tell a producer that its records are written. During a controlled
+     * shutdown, a producer repeats every batch that was appended but not acknowledged. The next leader may be Apache's, which
+     * recognises only five, and without idempotence each is a duplicate.
+     */
     @Override
     public boolean pipelined(ProduceRequestData request) {
-        return request.acks() != 0;
+        return request.acks() != 0 && !replicaManager.isHandingOver();
     }
 
     @Override

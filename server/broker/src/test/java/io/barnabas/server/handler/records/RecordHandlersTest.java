@@ -1,6 +1,7 @@
 package io.barnabas.server.handler.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -88,6 +89,19 @@ class RecordHandlersTest {
                 .clientId("__admin_client")
                 .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), produce(1, "__consumer_offsets", 0));
         assertEquals(Errors.NONE, produceError(admin));
+    }
+
+    @Test
+    void shouldTakeOneProduceAtATimeDuringAControlledShutdown() {
+        // Given
+        var handler = broker.handlers.forId(ApiKeys.PRODUCE.id);
+        assertTrue(handler.pipelined(produce(-1, "orders", 0)));
+
+        // When
+        broker.replicaManager.beginHandover();
+
+        // Then
+        assertFalse(handler.pipelined(produce(-1, "orders", 0)));
     }
 
     private static Errors produceError(FakeContext context) {
