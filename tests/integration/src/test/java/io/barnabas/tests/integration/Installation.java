@@ -15,15 +15,17 @@ public final class Installation {
     public static final Path HOME = home();
     /**
      * The Java command for short-lived third-party programs. Optimizing and verifying their code would take half of the CPU time.
+     * Their output must not depend on the user's language.
      */
     public static final List<String> QUICK_JAVA = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Duser.language=en",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
 
-    private static final Duration TOOL_LIMIT = Duration.ofSeconds(60);
+    private static final Duration TOOL_LIMIT = Duration.ofSeconds(120);
 
     private Installation() {}
 

@@ -2,41 +2,43 @@ package io.barnabas.tests.integration;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Finds free ports for servers that are killed and restarted. The ports are below the kernel's ephemeral range. Otherwise a
- * client could get the port of a stopped server as its source port, or even connect to itself. Each parallel test JVM has its own
- * range.
+ * client could get the port of a stopped server as its source port, or even connect to itself.
  */
 public final class Ports {
-    private static final int WIDTH = 3_500;
-    private static final int FORKS = 6;
+    private static final int WIDTH = 20_000;
     private static final int LOWEST = 10_000;
     private static final int USUAL_FIRST = 32_768;
     private static final int TRIES = 1_000;
 
-    /** The ports that were returned already. A port looks free until its server starts, so two servers could get the same one. */
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    /**
+     * A TCP port looks free while its server is not running. So this JVM holds the UDP port of the same number until it exits. That
+     * keeps all other tests on the machine away, also those of other builds and users.
+     */
+    private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
     private Ports() {}
 
-    /** Returns a free port. No port is returned twice. */
-    public static int free() {
-        int end = firstEphemeral() - Integer.getInteger("fork", 1) % FORKS * WIDTH;
+    /** Returns a free TCP port. No port is returned twice. */
+    public static synchronized int free() {
+        int end = firstEphemeral();
         for (int i = 0; i < TRIES; i++) {
             int port = end - 1 - ThreadLocalRandom.current().nextInt(WIDTH);
-            if (!GIVEN.add(port)) {
-                continue;
-            }
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
+            try {
+                // Reserve first: the probe below must not take the port from another test's starting server.
+                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
             } catch (IOException e) {
                 // The port is in use.
             }
@@ -51,7 +53,7 @@ public final class Ports {
             int first = Files.exists(range)
                     ? Integer.parseInt(Files.readString(range).trim().split("\\s+")[0])
                     : USUAL_FIRST;
-            return first > LOWEST + FORKS * WIDTH ? first : USUAL_FIRST;
+            return first > LOWEST + WIDTH ? first : USUAL_FIRST;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,16 +7,32 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A child process whose output is collected line by line. Closing this object ends the process. */
+/**
+ * A child process whose output is collected line by line. Closing this object ends the process. It inherits neither ignored signals nor
+ * the user's options for Kafka and Java.
+ */
 public final class RunningProcess implements AutoCloseable {
-    private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    private static final Duration END_LIMIT = Duration.ofSeconds(60);
+
+    /** KAFKA_OPTS stays, because the pom sets it. */
+    private static final Pattern USERS_OPTIONS = Pattern.compile("KAFKA_(?!OPTS$).*|JMX_PORT|CLASSPATH|LOG_DIR|EXTRA_ARGS"
+            + "|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|BARNABAS_(NO_CDS|NO_INSTALL|PRINT_COMMAND)");
+
+    /**
+     * A build that a script starts with {@code &} ignores SIGINT, and one under nohup ignores SIGHUP. Neither Java nor bash can undo
+     * that for a child. GNU's env can.
+     */
+    private static final boolean CAN_RESET_SIGNALS = exitCode("env", "--default-signal", "true") == 0;
 
     private final String name;
     private final Process process;
@@ -33,7 +49,14 @@ public final class RunningProcess implements AutoCloseable {
 
     public static RunningProcess start(
             String name, Path directory, Map<String, String> environment, List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+        List<String> words = new ArrayList<>(command);
+        if (CAN_RESET_SIGNALS) {
+            // env would search the PATH of the child, which some tests replace.
+            words.set(0, locate(command.get(0)));
+            words.addAll(0, List.of("env", "--default-signal"));
+        }
+        ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile());
+        builder.environment().keySet().removeIf(USERS_OPTIONS.asMatchPredicate());
         builder.environment().putAll(environment);
         try {
             RunningProcess started = new RunningProcess(name, builder.start());
@@ -41,6 +64,26 @@ public final class RunningProcess implements AutoCloseable {
             return started;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String locate(String program) {
+        if (program.contains("/")) {
+            return program;
+        }
+        return Stream.of(System.getenv("PATH").split(":"))
+                .map(folder -> Path.of(folder, program).toAbsolutePath())
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst()
+                .orElseThrow(() -> new UncheckedIOException(new IOException(program + " is not on the PATH")))
+                .toString();
+    }
+
+    private static int exitCode(String... command) {
+        try {
+            return new ProcessBuilder(command).start().waitFor();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
         }
     }
 
@@ -152,15 +195,10 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Sends a signal that Java has no API for, such as INT, STOP or CONT. */
     public void signal(String signal) {
-        try {
-            int code = new ProcessBuilder("kill", "-s", signal, Long.toString(process.pid()))
-                    .start()
-                    .waitFor();
-            if (code != 0) {
-                throw new AssertionError("kill -s " + signal + " " + name + " exited with " + code);
-            }
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
+        // The shell's own kill, because the program of that name may be missing.
+        String command = "kill -s " + signal + " " + process.pid();
+        if (exitCode("sh", "-c", command) != 0) {
+            throw new AssertionError(command + " failed for " + name);
         }
     }
 
