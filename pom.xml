@@ -35,6 +35,16 @@
     <tests.forks>1</tests.forks>
     <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
     <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
+    <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
+    <tests.only />
+    <tests.optional>soak,rolls,comparison,plugins,vault</tests.optional>
+    <tests.without>thorough,${tests.optional}</tests.without>
+
+    <!-- The slow checks, which the profile "thorough" switches on. -->
+    <errorprone.main />
+    <errorprone.tests />
+    <format.phase>none</format.phase>
+    <sbom.phase>none</sbom.phase>
 
     <!-- Phases of the steps that the profile "quickstart" leaves out. -->
     <test-jar.phase>package</test-jar.phase>
@@ -397,6 +407,8 @@
           <configuration>
             <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${tests.only}</groups>
+            <excludedGroups>${tests.without}</excludedGroups>
             <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC @{coverage.agent}</argLine>
           </configuration>
@@ -407,6 +419,8 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <groups>${tests.only}</groups>
+            <excludedGroups>${tests.without}</excludedGroups>
             <environmentVariables>
               <KAFKA_OPTS>${tests.server.options}</KAFKA_OPTS>
             </environmentVariables>
@@ -462,7 +476,7 @@
           <version>3.7.1</version>
         </plugin>
         <plugin>
-          <!-- One format for all code. scripts/check applies it, and the build checks it on JDK 17. -->
+          <!-- One format for all code. scripts/check applies it, and the second stage checks it on JDK 17. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>2.46.1</version>
@@ -510,6 +524,31 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- tests/runner judges the build by the reports that it finds. -->
+            <id>remove-old-reports</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/surefire-reports</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/failsafe-reports</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
@@ -547,6 +586,23 @@
               <value>io.${project.artifactId}</value>
               <regex>-</regex>
               <replacement>.</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+          <execution>
+            <!--
+              A failed test must not keep other modules from running. So if the build includes tests/runner, which comes last, that
+              module fails in its place. Without a match the property is not "true", and the test's own module fails as usual.
+            -->
+            <id>defer-test-failures</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>maven.test.failure.ignore</name>
+              <value>modules ${reactorProjects}</value>
+              <regex>.*:barnabas-tests-runner:.*</regex>
+              <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
@@ -601,9 +657,55 @@
   </build>
 
   <profiles>
-    <!-- For scripts/release: sources and Javadoc of the libraries for applications. -->
+    <!-- The second stage: the slow checks, and the tests with @Tag("thorough") instead of the others. -->
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <tests.only>thorough</tests.only>
+        <tests.without>${tests.optional}</tests.without>
+        <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</errorprone.main>
+        <!-- Tests share the packages of the code, but they pass null on purpose. -->
+        <errorprone.tests>${errorprone} -Xep:NullAway:OFF</errorprone.tests>
+        <format.phase>verify</format.phase>
+        <sbom.phase>package</sbom.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Otherwise the compiler takes the classes of the first stage as up to date, and Error Prone sees nothing. -->
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**/*.class</include>
+                        <include>test-classes/**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For scripts/release: the SBOMs, and sources and Javadoc of the libraries for applications. -->
     <profile>
       <id>release</id>
+      <properties>
+        <sbom.phase>package</sbom.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -703,41 +805,9 @@
         <module>scripts/distribution/sbom/tables.xml</module>
       </modules>
     </profile>
-    <!-- On a machine that has everything, such as CI's, a test may skip only if tests/allowed-skips.txt lists it. -->
-    <profile>
-      <id>check-skips</id>
-      <activation>
-        <property>
-          <name>env.BARNABAS_CHECK_SKIPS</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>check-skips</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/scripts/check-skips</executable>
-                  <arguments>
-                    <argument>${project.build.directory}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!--
       Checks of the code. They run on one JDK only, because other releases of javac have other warnings, which must not break a
-      user's build.
+      user's build. Error Prone and the check of the format also need the profile "thorough".
     -->
     <profile>
       <id>checks</id>
@@ -792,7 +862,7 @@
               <executions>
                 <execution>
                   <id>check-format</id>
-                  <phase>verify</phase>
+                  <phase>${format.phase}</phase>
                 </execution>
               </executions>
             </plugin>
@@ -829,7 +899,7 @@
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                      <arg>${errorprone.main}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
@@ -837,8 +907,7 @@
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <!-- Tests share the packages of the code, but they pass null on purpose. -->
-                      <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                      <arg>${errorprone.tests}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
@@ -867,7 +936,7 @@
         <class-lists.tools>common</class-lists.tools>
       </properties>
       <build>
-        <!-- In the usual folder, a later build would take the unchecked classes as up to date. -->
+        <!-- In the usual folder, a later build would take these classes and jars as up to date. -->
         <directory>${project.basedir}/target/quickstart</directory>
         <pluginManagement>
           <plugins>

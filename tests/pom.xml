@@ -28,13 +28,8 @@
     <module>conformance</module>
     <module>stack</module>
     <module>release</module>
+    <module>runner</module>
   </modules>
-
-  <properties>
-    <!-- JUnit tags. Each of the profiles below runs only the tests with its own tag. -->
-    <tests.only />
-    <tests.without>soak,rolls,comparison,plugins,vault</tests.without>
-  </properties>
 
   <build>
     <pluginManagement>
@@ -43,16 +38,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
-            <!-- Each fork has ports of its own: see Ports. Maven drops a value that is nothing but the fork's number. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dfork=${surefire.forkNumber}</argLine>
             <!-- The order of the file system differs between machines, and it can leave a long test to run alone at the end. -->
             <runOrder>alphabetical</runOrder>
             <properties>
               <!-- For ProcessLogs. -->
               <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
             </properties>
-            <groups>${tests.only}</groups>
-            <excludedGroups>${tests.without}</excludedGroups>
           </configuration>
         </plugin>
       </plugins>

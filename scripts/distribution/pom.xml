@@ -228,7 +228,7 @@
           <execution>
             <!-- The list of all libraries with their licences. Maven skips this goal when it is offline. -->
             <id>sbom</id>
-            <phase>${tarball.phase}</phase>
+            <phase>${sbom.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

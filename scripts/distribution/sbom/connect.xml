@@ -11,6 +11,7 @@
 
   <properties>
     <component>connect</component>
+    <sbom.phase>none</sbom.phase>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
@@ -44,6 +45,7 @@
         <version>2.9.3</version>
         <executions>
           <execution>
+            <phase>${sbom.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -58,4 +60,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- An SBOM needs the poms of all libraries of its component, so the default build writes none. -->
+  <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <sbom.phase>package</sbom.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <sbom.phase>package</sbom.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>
