@@ -1,6 +1,7 @@
 package io.barnabas.tests.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,15 +23,13 @@ class ScriptsTest {
         // Given
         assumeTrue(isInstalled(), "shellcheck is not installed");
         List<String> command = new ArrayList<>(List.of("shellcheck", "--severity=warning"));
-        Path top = Sources.top();
         for (String folder : List.of("bin", "scripts", ".ci")) {
-            try (Stream<Path> files = Files.walk(top.resolve(folder))) {
-                files.filter(file -> !file.toString().contains("/target/"))
-                        .filter(ScriptsTest::isShellScript)
-                        .map(Path::toString)
-                        .sorted()
-                        .forEach(command::add);
-            }
+            List<String> scripts = Sources.below(Sources.top().resolve(folder)).stream()
+                    .filter(ScriptsTest::isShellScript)
+                    .map(Path::toString)
+                    .toList();
+            assertFalse(scripts.isEmpty(), "scripts were found in " + folder);
+            command.addAll(scripts);
         }
 
         // When

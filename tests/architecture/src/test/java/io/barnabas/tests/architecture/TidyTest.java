@@ -20,10 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -44,13 +40,7 @@ class TidyTest {
 
     @BeforeAll
     static void findSources() throws IOException {
-        try (Stream<Path> files = Files.walk(Sources.top())) {
-            mainSources = files.filter(path -> path.toString().endsWith(".java"))
-                    .filter(path -> path.toString().contains("/src/main/"))
-                    .sorted()
-                    .toList();
-        }
-        assertTrue(mainSources.size() > 100, "the sources were found: " + mainSources.size());
+        mainSources = Sources.mainJava();
     }
 
     @Test
@@ -89,15 +79,11 @@ class TidyTest {
 
     @Test
     void shouldKeepMethodsShortAndTheirParametersFew() throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<String> found = new ArrayList<>();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            JavacTask task = (JavacTask) compiler.getTask(
-                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(mainSources));
-            SourcePositions positions = Trees.instance(task).getSourcePositions();
-            for (CompilationUnitTree unit : task.parse()) {
-                unit.accept(new MethodScanner(unit, positions, found), null);
-            }
+        JavacTask task = Sources.parser(mainSources);
+        SourcePositions positions = Trees.instance(task).getSourcePositions();
+        for (CompilationUnitTree unit : task.parse()) {
+            unit.accept(new MethodScanner(unit, positions, found), null);
         }
         expectNone(found);
     }
