@@ -10,6 +10,7 @@ import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +124,7 @@ public final class LogKeys {
     synchronized void unmarkIfUnused() throws IOException {
         List<LogDir> online = dirs.stream().filter(dir -> !dir.isOffline()).toList();
         for (LogDir dir : online) {
-            for (String name : LogLoader.list(dir.path())) {
+            for (String name : LogFileNames.list(dir.path())) {
                 if (Files.exists(dir.path().resolve(name).resolve(TopicKeyFile.NAME))) {
                     return;
                 }

@@ -11,7 +11,6 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,7 +93,7 @@ final class LogLoader {
     void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
-        List<String> names = list(directory);
+        List<String> names = LogFileNames.list(directory);
         LogKeys keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit.
         key = names.contains(TopicKeyFile.NAME) ? keys.open(context, directory) : null;
@@ -239,14 +237,5 @@ final class LogLoader {
 
     static String ident(LogContext context) {
         return "[LogLoader partition=" + context.topicPartition() + ", dir=" + context.logDir() + "]";
-    }
-
-    /** The names of the files in {@code directory}. */
-    static List<String> list(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
     }
 }

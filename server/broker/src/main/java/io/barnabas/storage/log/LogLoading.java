@@ -293,7 +293,7 @@ final class LogLoading {
     /** A full volume is no failure of the directory, so the other logs are still loaded. */
     private void onNoSpace(LoadJob job, IOException failure) throws IOException {
         Path directory = job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition()));
-        if (LogLoader.list(directory).isEmpty()) {
+        if (LogFileNames.list(directory).isEmpty()) {
             // Its creation was interrupted. It is created again when it is needed.
             PlatformFiles.deleteIfExists(directory);
             settle(job);

@@ -188,7 +188,7 @@ public final class LogUpkeep {
     }
 
     private static Stream<Path> marked(LogDir dir, String mark) throws IOException {
-        return LogLoader.list(dir.path()).stream()
+        return LogFileNames.list(dir.path()).stream()
                 .sorted()
                 .filter(name -> LogFileNames.isMarked(name, mark))
                 .map(dir.path()::resolve);

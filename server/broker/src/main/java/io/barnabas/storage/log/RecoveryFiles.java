@@ -74,9 +74,9 @@ final class RecoveryFiles {
                 PlatformFiles.deleteIfExists(directory.resolve(name));
             }
         }
-        names = LogLoader.list(directory);
+        names = LogFileNames.list(directory);
         completeSwaps();
-        return LogLoader.list(directory);
+        return LogFileNames.list(directory);
     }
 
     /** A swapped-in log covers the offsets from its own up to the next one that is swapped in, or to its end. */

@@ -145,6 +145,6 @@ final class LogFixture {
     }
 
     List<String> files() throws IOException {
-        return LogLoader.list(directory()).stream().sorted().toList();
+        return LogFileNames.list(directory()).stream().sorted().toList();
     }
 }

@@ -14,21 +14,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Counts groups of files that depend on each other in a circle. Their number may only fall. */
+/** Counts the files that depend on each other in a circle. Their number may only fall. */
 class CyclesTest {
     /** Lower it when the test reports fewer. */
-    private static final int KNOWN_CYCLES = 33;
+    private static final int FILES_IN_CYCLES = 140;
 
     @Test
-    void shouldHaveNoNewCyclesBetweenFiles() {
+    void shouldHaveNoMoreFilesInCycles() {
         List<Set<String>> cycles = new Components(dependencies()).withSeveralFiles();
+        int files = cycles.stream().mapToInt(Set::size).sum();
         assertTrue(
-                cycles.size() <= KNOWN_CYCLES,
-                () -> cycles.size() + " groups of files depend on each other in a circle, at most " + KNOWN_CYCLES
-                        + " are allowed:\n" + cycles);
-        assertTrue(
-                cycles.size() == KNOWN_CYCLES,
-                () -> "There are only " + cycles.size() + " cycles left: lower KNOWN_CYCLES");
+                files <= FILES_IN_CYCLES,
+                () -> files + " files depend on each other in circles, at most " + FILES_IN_CYCLES + " are allowed:\n"
+                        + cycles);
+        assertTrue(files == FILES_IN_CYCLES, () -> "Only " + files + " files are in cycles: lower FILES_IN_CYCLES");
     }
 
     /** The files on which each file depends, by the name of their top-level class. */

@@ -1,10 +1,15 @@
 package io.barnabas.storage.log.segment;
 
 import io.barnabas.common.TopicPartition;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The names Kafka gives to the files and directories of a log. */
 public final class LogFileNames {
@@ -50,6 +55,15 @@ public final class LogFileNames {
     /** {@code directory/<20 digits><suffix>}. */
     public static Path file(Path directory, long baseOffset, String suffix) {
         return directory.resolve(prefix(baseOffset) + suffix);
+    }
+
+    /** The names of the files in {@code directory}. */
+    public static List<String> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** The offset in the name of a segment's file, or -1 if the name is no such file's. */
