@@ -176,12 +176,6 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
         requireNonNull(client).getTestable().closeSocket();
     }
 
-    /** Acts as if the servers had ended the session. */
-    void expire() {
-        forget();
-        requireNonNull(client).getTestable().injectSessionExpiration();
-    }
-
     /** Creates no more clients. Curator closes the last one. */
     synchronized void close() {
         closed = true;

@@ -290,11 +290,6 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         session.close();
     }
 
-    /** As if the server had ended the session: for drills and tests. */
-    public void killSession() {
-        session.expire();
-    }
-
     /** Makes the chroot's folders. */
     void createChroot() {
         if (chroot.isEmpty() || await(exists("/", null)).isPresent()) {

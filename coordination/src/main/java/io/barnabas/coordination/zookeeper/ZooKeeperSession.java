@@ -262,13 +262,6 @@ final class ZooKeeperSession implements AutoCloseable {
         watch.run();
     }
 
-    /** As if the servers had ended the session. */
-    synchronized void expire() {
-        sending = false;
-        connected = false;
-        clients.expire();
-    }
-
     @Override
     public void close() {
         List<Request<?>> dropped;

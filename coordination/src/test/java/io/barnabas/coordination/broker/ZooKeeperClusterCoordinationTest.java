@@ -10,43 +10,51 @@ import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
-import io.barnabas.coordination.zookeeper.ZooKeeperMetadataStore;
+import java.io.File;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
-    private static TestingServer zookeeper;
+    // Unlike Curator's TestingServer, it can be told to end a session.
+    private static ZooKeeperServer zookeeper;
+    private static ServerCnxnFactory connections;
 
     private final String chroot = "/cluster-" + CHROOTS.incrementAndGet();
 
     @BeforeAll
-    static void start() throws Exception {
-        zookeeper = new TestingServer();
+    static void start(@TempDir File directory) throws Exception {
+        zookeeper = new ZooKeeperServer(directory, directory, ZooKeeperServer.DEFAULT_TICK_TIME);
+        connections = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", 0), 0);
+        connections.startup(zookeeper);
     }
 
     @AfterAll
-    static void stop() throws Exception {
-        zookeeper.close();
+    static void stop() {
+        connections.shutdown();
     }
 
     @Override
     MetadataStore connect() {
-        return ZooKeeperConnector.connect(
-                new ZooKeeperConfig(zookeeper.getConnectString() + chroot, 6_000, 10_000, false, Map.of()));
+        String address = "127.0.0.1:" + connections.getLocalPort();
+        return ZooKeeperConnector.connect(new ZooKeeperConfig(address + chroot, 6_000, 10_000, false, Map.of()));
     }
 
     @Test
     void shouldFenceItselfWhenTheServerEndsItsSessionAndComeBack() throws Exception {
         // Given
-        ZooKeeperMetadataStore store = (ZooKeeperMetadataStore) connect();
+        MetadataStore store = connect();
         ClusterCoordination cluster = join(store, RegistrationMemory.none());
         Controller controller = startBroker(cluster, 0);
         Await.until("elected", controller::isActive);
@@ -70,7 +78,7 @@ class ZooKeeperClusterCoordinationTest extends ClusterCoordinationContract {
         });
 
         // When
-        store.killSession();
+        zookeeper.expire(store.sessionId());
 
         // Then
         Await.until("back: " + told, () -> told.contains("back"));
