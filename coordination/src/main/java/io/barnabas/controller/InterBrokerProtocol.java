@@ -82,11 +82,6 @@ public record InterBrokerProtocol(int release, int iv) {
         return (short) (isAtLeast(208, 0) ? 4 : isAtLeast(203, 1) ? 3 : 2);
     }
 
-    /** Whether leaders report in Fetch where a follower's log diverges (KIP-595). */
-    public boolean isTruncationOnFetchSupported() {
-        return isAtLeast(207, 1);
-    }
-
     /**
      * The version of AlterPartition. From version 2 on it identifies topics only by id. Apache's brokers negotiate the
      * version instead, which gives the same result for brokers of one release.
@@ -108,14 +103,6 @@ public record InterBrokerProtocol(int release, int iv) {
 
     public short allocateProducerIdsVersion() {
         return 0;
-    }
-
-    /**
-     * Whether producer ids come from the controller in blocks (KIP-730). In older versions, each broker reserved its
-     * own.
-     */
-    public boolean isAllocateProducerIdsSupported() {
-        return isAtLeast(300, 0);
     }
 
     /** Whether a partition's leader can ask a coordinator about a transaction (KIP-890). */

@@ -1,8 +1,6 @@
 package io.barnabas.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -59,10 +57,6 @@ class InterBrokerProtocolTest {
         assertEquals(3, at("2.3-IV1").offsetForLeaderEpochVersion());
         assertEquals(3, at("2.7").offsetForLeaderEpochVersion());
         assertEquals(4, at("2.8-IV0").offsetForLeaderEpochVersion());
-        assertFalse(at("2.7-IV0").isTruncationOnFetchSupported());
-        assertTrue(at("2.7-IV1").isTruncationOnFetchSupported());
-        assertFalse(at("2.8").isAllocateProducerIdsSupported());
-        assertTrue(at("3.0-IV0").isAllocateProducerIdsSupported());
     }
 
     @Test

@@ -36,11 +36,7 @@ public interface MetadataStore extends AutoCloseable {
      * @param ephemeralOwner session that owns it, 0 for a persistent node
      * @param createdMs the store's wall-clock time when it was created, milliseconds since 1970
      */
-    record Stat(long czxid, long mzxid, int version, long ephemeralOwner, long createdMs) {
-        public boolean isEphemeral() {
-            return ephemeralOwner != 0;
-        }
-    }
+    record Stat(long czxid, long mzxid, int version, long ephemeralOwner, long createdMs) {}
 
     /** One operation of a transaction. */
     sealed interface Write {

@@ -180,7 +180,7 @@ abstract class MetadataStoreContract {
         MetadataStore leaving = connect();
         MetadataStore staying = connect();
         Await.value(leaving.multi(List.of(Write.createEphemeral("/e", null))));
-        assertTrue(Await.value(staying.get("/e")).stat().isEphemeral());
+        assertEquals(leaving.sessionId(), Await.value(staying.get("/e")).stat().ephemeralOwner());
 
         // When
         leaving.close();

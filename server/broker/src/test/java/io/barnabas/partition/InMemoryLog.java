@@ -11,7 +11,6 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
-import io.barnabas.storage.log.LogOffsetMetadata;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateManager;
@@ -219,8 +218,7 @@ public final class InMemoryLog extends FakePartitionLog {
         }
         int size = minOneMessage ? Math.max(maxBytes, firstSize) : maxBytes;
         ByteBuffer records = ByteBuffer.wrap(found.toByteArray(), 0, Math.min(size, found.size()));
-        return new FetchDataInfo(
-                new LogOffsetMetadata(startOffset), new MemoryRecords(records.slice()), size < firstSize, null);
+        return new FetchDataInfo(new MemoryRecords(records.slice()), size < firstSize, null);
     }
 
     @Override

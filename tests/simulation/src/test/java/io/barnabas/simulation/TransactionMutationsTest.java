@@ -60,8 +60,7 @@ class TransactionMutationsTest {
             @Override
             public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
                 FetchDataInfo found = log.read(start, maxBytes, all(isolation), minOneMessage);
-                return new FetchDataInfo(
-                        found.fetchOffsetMetadata(), found.records(), found.firstEntryIncomplete(), List.of());
+                return new FetchDataInfo(found.records(), found.firstEntryIncomplete(), List.of());
             }
 
             private FetchIsolation all(FetchIsolation isolation) {
@@ -76,8 +75,7 @@ class TransactionMutationsTest {
             @Override
             public FetchDataInfo read(long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
                 FetchDataInfo found = log.read(start, maxBytes, isolation, minOneMessage);
-                return new FetchDataInfo(
-                        found.fetchOffsetMetadata(), found.records(), found.firstEntryIncomplete(), List.of());
+                return new FetchDataInfo(found.records(), found.firstEntryIncomplete(), List.of());
             }
         }));
     }

@@ -129,10 +129,6 @@ final class BufferMemory {
         return available;
     }
 
-    synchronized int waitingCount() {
-        return waiting.size();
-    }
-
     /** The size of the cached arrays in bytes. */
     synchronized long freeBytes() {
         return (long) free.size() * usualBytes;

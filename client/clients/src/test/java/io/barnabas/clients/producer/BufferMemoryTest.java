@@ -22,7 +22,6 @@ class BufferMemoryTest {
     private final BufferMemory memory = new BufferMemory(1000, 100);
 
     private CompletableFuture<BufferMemory.Lease> reserveElsewhere(int bytes) {
-        int before = memory.waitingCount();
         CompletableFuture<BufferMemory.Lease> result = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
             try {
@@ -33,7 +32,8 @@ class BufferMemoryTest {
         });
         thread.setDaemon(true);
         thread.start();
-        while (memory.waitingCount() == before && !result.isDone()) {
+        // The only wait with a time limit is the one for memory.
+        while (thread.getState() != Thread.State.TIMED_WAITING && !result.isDone()) {
             Thread.onSpinWait();
         }
         return result;

@@ -131,10 +131,6 @@ public record ConfigKey<T>(
         return new ConfigKey<>(name, type, defaultValue, importance, doc, validator, dynamicMode, true, required);
     }
 
-    public ConfigKey<T> mandatory() {
-        return new ConfigKey<>(name, type, null, importance, doc, validator, dynamicMode, internal, true);
-    }
-
     /** Whether its values must never be shown. */
     public boolean sensitive() {
         return type == ConfigType.PASSWORD;

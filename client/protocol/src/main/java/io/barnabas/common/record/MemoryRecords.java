@@ -1,8 +1,6 @@
 package io.barnabas.common.record;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.GatheringByteChannel;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -11,6 +9,9 @@ import java.util.Objects;
 /** Batches in a heap or direct buffer. The batches are views of the buffer, so they are valid only as long as it is. */
 public final class MemoryRecords implements Records {
     public static final MemoryRecords EMPTY = new MemoryRecords(ByteBuffer.allocate(0));
+
+    /** Bytes of a batch with one marker: 61 of header, 17 of record. */
+    private static final int MARKER_BATCH_SIZE = 78;
 
     private final ByteBuffer buffer;
     private final int size;
@@ -40,7 +41,7 @@ public final class MemoryRecords implements Records {
     /** One control batch that ends a transaction (KIP-98). */
     public static MemoryRecords withEndTransactionMarker(
             long baseOffset, long timestamp, long producerId, short producerEpoch, EndTransactionMarker marker) {
-        return new RecordBatchBuilder(Compression.NONE)
+        return new RecordBatchBuilder(Compression.NONE, MARKER_BATCH_SIZE)
                 .baseOffset(baseOffset)
                 .producerState(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)
                 .transactional(true)
@@ -109,15 +110,6 @@ public final class MemoryRecords implements Records {
     /** Size in bytes that the first batch claims, complete or not, or -1 when not even its header has arrived. */
     public int firstBatchSize() {
         return size < RecordBatch.HEADER_SIZE_UP_TO_MAGIC ? -1 : RecordBatch.sizeAt(buffer, 0);
-    }
-
-    /** Writes all bytes to a channel in blocking mode. */
-    public int writeFullyTo(GatheringByteChannel channel) throws IOException {
-        ByteBuffer bytes = buffer();
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
-        return size;
     }
 
     /** The batch at a distance from the start, or null when it is not complete. */

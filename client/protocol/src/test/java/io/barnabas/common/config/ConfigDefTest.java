@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ConfigDefTest {
@@ -63,8 +64,16 @@ class ConfigDefTest {
 
     @Test
     void shouldInsistOnWhatHasNoDefault() {
-        ConfigDef def = ConfigDef.of(
-                List.of(ConfigKey.string("name", null, Importance.HIGH, "Name.").mandatory()));
+        ConfigDef def = ConfigDef.of(List.of(new ConfigKey<String>(
+                "name",
+                ConfigType.STRING,
+                null,
+                Importance.HIGH,
+                "Name.",
+                Optional.empty(),
+                DynamicMode.READ_ONLY,
+                false,
+                true)));
 
         ConfigException missing = assertThrows(ConfigException.class, () -> def.parse(Map.of()));
 

@@ -109,7 +109,7 @@ class FileBatchCursorTest {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
         channel.position(PREFIX);
         for (MemoryRecords batch : batches) {
-            batch.writeFullyTo(channel);
+            assertEquals(batch.sizeInBytes(), channel.write(batch.buffer()));
         }
         channel.write(batches.get(0).buffer().limit(tornBytes));
         return channel;

@@ -42,8 +42,7 @@ final class KafkaConfigViews {
                 config.get(ReplicationConfigs.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 config.get(ReplicationConfigs.REPLICA_FETCH_WAIT_MAX_MS),
                 config.get(ReplicationConfigs.REPLICA_FETCH_BACKOFF_MS),
-                config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS),
-                config.get(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES));
+                config.get(ReplicationConfigs.REPLICA_SOCKET_TIMEOUT_MS));
     }
 
     static FailureDetectionConfig failureDetection(KafkaConfig config) {
@@ -57,10 +56,7 @@ final class KafkaConfigViews {
     static FetchConfig fetch(KafkaConfig config) {
         return new FetchConfig(
                 config.get(ServerConfigs.FETCH_MAX_BYTES),
-                config.get(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
-                config.get(ReplicationConfigs.FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS),
-                config.get(ReplicationConfigs.PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS),
-                config.get(ReplicationConfigs.DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS));
+                config.get(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS));
     }
 
     /** Elements of a comma-separated value, blanks and empty elements dropped. */

@@ -12,7 +12,6 @@ package io.barnabas.server.config;
  * @param fetchWaitMaxMs how long a follower waits
  * @param fetchBackoffMs pause of a follower after an error
  * @param socketTimeoutMs time-out of requests between brokers
- * @param socketReceiveBufferBytes SO_RCVBUF of followers
  */
 public record ReplicationConfig(
         long lagTimeMaxMs,
@@ -23,5 +22,4 @@ public record ReplicationConfig(
         int fetchResponseMaxBytes,
         int fetchWaitMaxMs,
         int fetchBackoffMs,
-        int socketTimeoutMs,
-        int socketReceiveBufferBytes) {}
+        int socketTimeoutMs) {}

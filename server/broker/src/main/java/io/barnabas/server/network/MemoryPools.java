@@ -1,6 +1,8 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Time;
+import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.netty.util.internal.PlatformDependent;
 import java.util.List;
 
 /**
@@ -29,8 +31,11 @@ record MemoryPools(Halves users, Halves anonymous, Halves uncounted) {
         }
     }
 
-    /** Pools with a capacity of so many bytes for each kind of client. */
-    static MemoryPools ofCapacity(long bytes, Time time) {
+    /** Pools with a capacity of {@code queued.max.request.bytes} for each kind of client. */
+    static MemoryPools of(RequestLimits limits, Time time) {
+        long bytes = limits.queuedMaxRequestBytes() > 0
+                ? limits.queuedMaxRequestBytes()
+                : RequestMemory.defaultCapacity(PlatformDependent.maxDirectMemory());
         return new MemoryPools(new Halves(bytes, time), new Halves(bytes, time), new Halves(Long.MAX_VALUE, time));
     }
 

@@ -11,7 +11,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.internal.PlatformDependent;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,14 @@ public final class SocketServer implements AutoCloseable {
 
     /** A server on the best transport of this machine. Nothing is opened yet. */
     public SocketServer(SocketServerConfig config, RequestHandlers handlers, Time time) {
-        this(config, handlers, time, NetworkTransport.best(), ConnectionSweeper.INTERVAL_MS);
+        this(
+                config,
+                handlers,
+                time,
+                NetworkTransport.best(),
+                ConnectionSweeper.INTERVAL_MS,
+                new ConnectionQuotas(config.connectionLimits()),
+                MemoryPools.of(config.requestLimits(), time));
     }
 
     SocketServer(
@@ -59,22 +65,18 @@ public final class SocketServer implements AutoCloseable {
             RequestHandlers handlers,
             Time time,
             NetworkTransport transport,
-            long sweepIntervalMs) {
+            long sweepIntervalMs,
+            ConnectionQuotas quotas,
+            MemoryPools memory) {
         this.config = config;
         this.logPrefix = "[SocketServer listenerType=ZK_BROKER, nodeId=" + config.brokerId() + "]";
         this.transport = transport;
         this.allocator = NetworkTransport.newAllocator(config.numNetworkThreads());
-        this.quotas = new ConnectionQuotas(config.connectionLimits());
+        this.quotas = quotas;
         this.acceptors = transport.newGroup(1, "data-plane-kafka-socket-acceptor-" + config.brokerId());
         IdleTime idleTime = new IdleTime(transport.io(), time);
         this.networkThreads = NetworkTransport.newGroup(
                 config.numNetworkThreads(), "data-plane-kafka-network-thread-" + config.brokerId(), idleTime);
-        long queuedMaxBytes = config.requestLimits().queuedMaxRequestBytes();
-        MemoryPools memory = MemoryPools.ofCapacity(
-                queuedMaxBytes > 0
-                        ? queuedMaxBytes
-                        : RequestMemory.defaultCapacity(PlatformDependent.maxDirectMemory()),
-                time);
         this.services = new ConnectionServices(
                 config,
                 handlers,
@@ -199,16 +201,6 @@ public final class SocketServer implements AutoCloseable {
     /** The metrics of the listeners and network threads. */
     public NetworkMetrics metrics() {
         return services.metrics();
-    }
-
-    /** Connections that are open. */
-    public int connectionCount() {
-        return quotas.total();
-    }
-
-    /** The counted bytes of requests that are incomplete or not answered. */
-    public long queuedRequestBytes() {
-        return services.memory().usedBytes();
     }
 
     private ServerBootstrap bootstrap(ListenerEndpoint endpoint) {

@@ -156,10 +156,6 @@ public final class RateQuota implements MeasuredQuota {
         }
     }
 
-    int trackedClients() {
-        return usages.size();
-    }
-
     /** Excess client ids are counted together for each user, so that they do not throttle other users. */
     private SlidingRate usageOf(Client client, long nowMs) {
         SlidingRate usage = usages.of(client, nowMs);

@@ -54,10 +54,6 @@ final class TrackedUsage<K, U extends TrackedUsage.Usage> {
         return usages.get(key);
     }
 
-    int size() {
-        return usages.size();
-    }
-
     private void maybeForgetIdle(long nowMs) {
         long last = lastCheckMs.get();
         if (nowMs - last >= checkIntervalMs && lastCheckMs.compareAndSet(last, nowMs)) {

@@ -63,7 +63,7 @@ final class IsrManager {
     }
 
     /** Proposes to take out all followers that lag. */
-    void maybeShrinkAll(PartitionRegistry partitions) {
+    private void maybeShrinkAll(PartitionRegistry partitions) {
         partitions.forEach((tp, hosted) -> {
             try {
                 maybeShrink(hosted);

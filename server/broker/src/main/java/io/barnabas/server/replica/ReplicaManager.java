@@ -433,11 +433,6 @@ public final class ReplicaManager {
         });
     }
 
-    /** Runs the periodic check for lagging followers once. For tests. */
-    void maybeShrinkIsrs() {
-        isrManager.maybeShrinkAll(partitions);
-    }
-
     /** How many requests wait for a partition; for tests and metrics. */
     int waitingRequests(String topic, int partition) {
         HostedPartition hosted = partitions.get(topic, partition);

@@ -1,12 +1,9 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.RecordBatch;
-import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
@@ -19,9 +16,6 @@ import java.util.function.Consumer;
  * when all in-sync replicas have the batches.
  */
 public final class TransactionMarkerOperation extends ProduceOperation {
-    /** Bytes of a batch with one marker: 61 of header, 17 of record. */
-    private static final int MARKER_BATCH_SIZE = 78;
-
     private final Marker marker;
     private final Consumer<TransactionMarkerOperation> done;
 
@@ -37,13 +31,8 @@ public final class TransactionMarkerOperation extends ProduceOperation {
         /** A batch that holds the marker. */
         MemoryRecords records(long timestampMs) {
             ControlRecordType type = committed ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
-            return new RecordBatchBuilder(Compression.NONE, MARKER_BATCH_SIZE)
-                    .producerState(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)
-                    .transactional(true)
-                    .control(true)
-                    .appendControlRecord(
-                            timestampMs, type, new EndTransactionMarker(type, coordinatorEpoch).serializeValue())
-                    .build();
+            return MemoryRecords.withEndTransactionMarker(
+                    0, timestampMs, producerId, producerEpoch, new EndTransactionMarker(type, coordinatorEpoch));
         }
     }
 

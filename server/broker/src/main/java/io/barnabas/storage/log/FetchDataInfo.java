@@ -7,15 +7,10 @@ import java.util.List;
 /**
  * The result of reading a log.
  *
- * @param fetchOffsetMetadata the requested offset, with its position on disk if it was looked up
  * @param records whole batches, except that the size limit may cut the last one; the first batch may start below the
  *     requested offset
  * @param firstEntryIncomplete true if not even the first batch fitted into the limit
  * @param abortedTransactions the aborted transactions within the records, oldest first; null unless the read was for
  *     {@link FetchIsolation#TXN_COMMITTED}
  */
-public record FetchDataInfo(
-        LogOffsetMetadata fetchOffsetMetadata,
-        Records records,
-        boolean firstEntryIncomplete,
-        List<AbortedTxn> abortedTransactions) {}
+public record FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {}

@@ -40,11 +40,8 @@ final class LogReader {
                             + log.context().topicPartition() + ", but we only have log segments upto: "
                             + end.messageOffset() + ".");
         }
-        if (startOffset == limit.messageOffset()) {
-            return empty(limit, abortedTxns);
-        }
-        if (startOffset > limit.messageOffset()) {
-            return empty(new LogOffsetMetadata(startOffset), abortedTxns);
+        if (startOffset >= limit.messageOffset()) {
+            return empty(abortedTxns);
         }
         while (segment != null && segment.baseOffset() <= limit.segmentBaseOffset()) {
             int maxPosition = segment.baseOffset() == limit.segmentBaseOffset()
@@ -57,7 +54,7 @@ final class LogReader {
             // The offset lies in a gap at the end of this segment: the next one starts above it.
             segment = log.segments().higher(segment.baseOffset());
         }
-        return empty(limit, abortedTxns);
+        return empty(abortedTxns);
     }
 
     /** The offset with its place on disk: that of the batch that holds it, or of the first one after it. */
@@ -155,7 +152,6 @@ final class LogReader {
 
     private FetchDataInfo found(long startOffset, LogSegment segment, SegmentSlice slice, boolean abortedTxns)
             throws IOException {
-        LogOffsetMetadata at = new LogOffsetMetadata(startOffset, segment.baseOffset(), slice.position());
         List<AbortedTxn> aborted = null;
         if (abortedTxns) {
             LogSegment next = log.segments().higher(segment.baseOffset());
@@ -165,10 +161,10 @@ final class LogReader {
                     .orElse(end);
             aborted = abortedTxns(startOffset, bound);
         }
-        return new FetchDataInfo(at, slice.records(), slice.firstEntryIncomplete(), aborted);
+        return new FetchDataInfo(slice.records(), slice.firstEntryIncomplete(), aborted);
     }
 
-    private static FetchDataInfo empty(LogOffsetMetadata at, boolean abortedTxns) {
-        return new FetchDataInfo(at, MemoryRecords.EMPTY, false, abortedTxns ? List.of() : null);
+    private static FetchDataInfo empty(boolean abortedTxns) {
+        return new FetchDataInfo(MemoryRecords.EMPTY, false, abortedTxns ? List.of() : null);
     }
 }

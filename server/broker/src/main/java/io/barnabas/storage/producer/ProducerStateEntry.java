@@ -4,7 +4,6 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.Sequences;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.OptionalLong;
 
 /** The state of one producer in a partition: its epoch, its last five batches and its open transaction. */
@@ -85,11 +84,6 @@ public final class ProducerStateEntry {
 
     public boolean hasOngoingTransaction() {
         return currentTxnFirstOffset >= 0;
-    }
-
-    /** The last batches of the current epoch, oldest first. */
-    public List<BatchMetadata> batchMetadata() {
-        return List.copyOf(batches);
     }
 
     /** Sequence of the last record, or -1. */

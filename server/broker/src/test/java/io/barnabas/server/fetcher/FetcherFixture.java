@@ -71,8 +71,7 @@ final class FetcherFixture {
         return new FetcherConfig(
                 BROKER,
                 versions,
-                new ReplicationConfig(
-                        30_000, 5_000, numFetchers, 1_048_576, 1, 10_485_760, 500, BACKOFF_MS, 30_000, 65_536));
+                new ReplicationConfig(30_000, 5_000, numFetchers, 1_048_576, 1, 10_485_760, 500, BACKOFF_MS, 30_000));
     }
 
     static EndPoint endPoint(int port) {

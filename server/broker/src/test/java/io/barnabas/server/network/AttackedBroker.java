@@ -16,7 +16,6 @@ final class AttackedBroker implements AutoCloseable {
     /** Generous, because the test itself triggers full garbage collections. */
     private static final long MAX_ANSWER_MS = 2_500;
 
-    final SocketServer server;
     final MemoryWatch memory;
     private final SecurityProtocol protocol;
     private final TestSocketServer broker;
@@ -31,7 +30,6 @@ final class AttackedBroker implements AutoCloseable {
                 .connectionLimits(new ConnectionLimits(5000, 5000, Map.of(), 60_000))
                 .requestLimits(new RequestLimits(MAX_REQUEST_BYTES, 8L * 1024 * 1024))
                 .start();
-        server = broker.server;
         producer = new WellBehavedClient(TestSecurity.connect(protocol, new TestClient(broker.port())));
         memory = new MemoryWatch();
     }
@@ -50,15 +48,23 @@ final class AttackedBroker implements AutoCloseable {
         return client;
     }
 
+    int connectionCount() {
+        return broker.connectionCount();
+    }
+
+    long queuedRequestBytes() {
+        return broker.queuedRequestBytes();
+    }
+
     void assertOpen(int rudeConnections) {
-        SocketServerTest.await(() -> server.connectionCount() == rudeConnections + 1);
-        assertEquals(rudeConnections + 1, server.connectionCount());
+        SocketServerTest.await(() -> connectionCount() == rudeConnections + 1);
+        assertEquals(rudeConnections + 1, connectionCount());
     }
 
     /** Fails if the producer had to wait, or if the hostile clients hold much memory. */
     void assertHarmless(String attack) {
         producer.assertServed(MAX_ANSWER_MS);
-        memory.assertBounded(attack + " over " + protocol, server.connectionCount());
+        memory.assertBounded(attack + " over " + protocol, connectionCount());
         producer.assertServed(MAX_ANSWER_MS);
     }
 

@@ -42,7 +42,7 @@ class ErrorsOnConnectionsTest {
             assertEquals(
                     Errors.UNKNOWN_SERVER_ERROR.code(),
                     response.responses().get(0).partitionResponses().get(0).errorCode());
-            await(() -> broker.server.queuedRequestBytes() == 0);
+            await(() -> broker.queuedRequestBytes() == 0);
         }
     }
 
@@ -58,7 +58,7 @@ class ErrorsOnConnectionsTest {
             client.send(TestClient.produce(1, RECORD_BYTES));
 
             assertTrue(client.isClosedByServer());
-            await(() -> broker.server.queuedRequestBytes() == 0);
+            await(() -> broker.queuedRequestBytes() == 0);
         }
     }
 
@@ -73,7 +73,7 @@ class ErrorsOnConnectionsTest {
             held.poll(10, TimeUnit.SECONDS).respond(brokenMessage());
 
             assertTrue(client.isClosedByServer());
-            await(() -> broker.server.queuedRequestBytes() == 0);
+            await(() -> broker.queuedRequestBytes() == 0);
         }
     }
 

@@ -61,10 +61,10 @@ class HostileRequestsTest {
             usual.send(TestClient.produce(1, 1024 * 1024));
             usual.receive();
         }
-        SocketServerTest.await(() -> broker.server.connectionCount() < 190);
+        SocketServerTest.await(() -> broker.connectionCount() < 190);
         assertTrue(
-                broker.server.queuedRequestBytes() <= 10L * 1024 * 1024,
-                () -> "reserved " + broker.server.queuedRequestBytes());
+                broker.queuedRequestBytes() <= 10L * 1024 * 1024,
+                () -> "reserved " + broker.queuedRequestBytes());
         broker.assertHarmless("half-announced 100 MB requests");
     }
 
@@ -88,7 +88,7 @@ class HostileRequestsTest {
         senders.forEach(Thread::start);
         // Then
         clients.forEach(TestClient::receive);
-        SocketServerTest.await(() -> broker.server.queuedRequestBytes() == 0);
+        SocketServerTest.await(() -> broker.queuedRequestBytes() == 0);
         broker.assertHarmless("large requests");
     }
 

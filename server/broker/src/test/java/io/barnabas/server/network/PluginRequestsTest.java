@@ -231,7 +231,7 @@ class PluginRequestsTest {
     void shouldStopAskingForAClientThatHasLeftUnlessItProduces(boolean produces) throws Exception {
         // Given
         decisions.put(1, () -> {
-            SocketServerTest.await(() -> server.server.connectionCount() == 0);
+            SocketServerTest.await(() -> server.connectionCount() == 0);
             time.pass(2, TimeUnit.SECONDS);
             return true;
         });
@@ -276,21 +276,21 @@ class PluginRequestsTest {
             hang(first, 1);
             first.send(TestClient.produce(2, 10));
             hang(second, 3);
-            long heldBytes = server.server.queuedRequestBytes();
+            long heldBytes = server.queuedRequestBytes();
             queued.send(TestClient.produce(4, 10));
-            SocketServerTest.await(() -> server.server.queuedRequestBytes() > heldBytes);
+            SocketServerTest.await(() -> server.queuedRequestBytes() > heldBytes);
 
             // When
             SocketServerTest.await(() -> {
                 time.pass(TIMEOUT_MS / 100, TimeUnit.MILLISECONDS);
-                return server.server.connectionCount() == 0;
+                return server.connectionCount() == 0;
             });
             answer.complete(true);
 
             // Then
             SocketServerTest.await(() -> observed.size() == 3);
             assertEquals(List.of(), executed);
-            SocketServerTest.await(() -> server.server.queuedRequestBytes() == 0);
+            SocketServerTest.await(() -> server.queuedRequestBytes() == 0);
         }
     }
 

@@ -318,7 +318,7 @@ public class SocketServerTest {
             client.askForMetadata(1);
             // When, Then
             assertTrue(client.isClosedByServer());
-            await(() -> broker.server.connectionCount() == 0);
+            await(() -> broker.connectionCount() == 0);
         }
     }
 
@@ -339,7 +339,7 @@ public class SocketServerTest {
             }
             first.askForMetadata(2);
             second.close();
-            await(() -> broker.server.connectionCount() == 1);
+            await(() -> broker.connectionCount() == 1);
             try (TestClient fourth = broker.connect()) {
                 fourth.askForMetadata(1);
             }
@@ -358,7 +358,7 @@ public class SocketServerTest {
             try (TestClient second = broker.connect()) {
                 second.send(TestClient.metadata(7));
                 first.askForMetadata(2);
-                assertEquals(1, broker.server.connectionCount());
+                assertEquals(1, broker.connectionCount());
                 first.close();
                 // Then
                 second.receive(ApiKeys.METADATA, TestClient.METADATA_VERSION, 7, new MetadataResponseData());
@@ -381,7 +381,7 @@ public class SocketServerTest {
             try (TestClient other = broker.connectAsBroker()) {
                 other.askForMetadata(1);
                 // Then
-                await(() -> broker.server.connectionCount() == 2);
+                await(() -> broker.connectionCount() == 2);
                 other.askForMetadata(2);
             }
         }
@@ -408,7 +408,7 @@ public class SocketServerTest {
                 second.send(TestClient.metadata(7));
                 other.askForMetadata(1);
                 // Then
-                assertEquals(2, broker.server.connectionCount());
+                assertEquals(2, broker.connectionCount());
                 first.close();
                 second.receive(ApiKeys.METADATA, TestClient.METADATA_VERSION, 7, new MetadataResponseData());
             }
@@ -452,7 +452,7 @@ public class SocketServerTest {
             busy.send(TestClient.metadata(1));
             RequestContext context = held.poll(10, TimeUnit.SECONDS);
             idle.send(new byte[2]);
-            await(() -> broker.server.connectionCount() == 2);
+            await(() -> broker.connectionCount() == 2);
             // When
             broker.server.stopProcessingRequests();
             assertTrue(idle.isClosedByServer());
@@ -519,15 +519,15 @@ public class SocketServerTest {
                 TestClient client = broker.connect()) {
             client.send(TestClient.produce(1, 500_000));
             RequestContext context = held.poll(10, TimeUnit.SECONDS);
-            assertTrue(broker.server.queuedRequestBytes() >= 500_000);
+            assertTrue(broker.queuedRequestBytes() >= 500_000);
             // When
             context.releaseRequest();
             context.releaseRequest();
             // Then
-            assertEquals(0, broker.server.queuedRequestBytes());
+            assertEquals(0, broker.queuedRequestBytes());
             context.respond(new ProduceResponseData());
             client.receive(ApiKeys.PRODUCE, TestClient.PRODUCE_VERSION, 1, new ProduceResponseData());
-            assertEquals(0, broker.server.queuedRequestBytes());
+            assertEquals(0, broker.queuedRequestBytes());
         }
     }
 

@@ -48,9 +48,9 @@ class StrangersTest {
             beginFrame(broker.connect(), SENT_BYTES);
         }
         // Then
-        assertEquals(0, broker.server.queuedRequestBytes());
+        assertEquals(0, broker.queuedRequestBytes());
         assertThatAUserIsServed();
-        SocketServerTest.await(() -> broker.server.connectionCount() < 100);
+        SocketServerTest.await(() -> broker.connectionCount() < 100);
     }
 
     @Test
@@ -59,7 +59,7 @@ class StrangersTest {
         for (int i = 0; i < 20; i++) {
             beginFrame(broker.connectAsBroker(), 70_000);
         }
-        SocketServerTest.await(() -> broker.server.queuedRequestBytes() > 1 << 19);
+        SocketServerTest.await(() -> broker.queuedRequestBytes() > 1 << 19);
         // Then
         assertThatAUserIsServed();
     }

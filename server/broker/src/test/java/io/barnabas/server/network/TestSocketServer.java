@@ -46,8 +46,12 @@ final class TestSocketServer implements AutoCloseable {
     private static final long SWEEP_INTERVAL_MS = 50;
 
     final SocketServer server;
+    private final ConnectionQuotas connections;
+    private final MemoryPools memory;
 
     private TestSocketServer(Builder builder) {
+        this.connections = new ConnectionQuotas(builder.connectionLimits);
+        this.memory = MemoryPools.of(builder.requestLimits, builder.time);
         this.server = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -67,9 +71,21 @@ final class TestSocketServer implements AutoCloseable {
                         () -> FeatureLevels.NONE),
                 builder.time,
                 builder.transport,
-                SWEEP_INTERVAL_MS);
+                SWEEP_INTERVAL_MS,
+                connections,
+                memory);
         server.bind();
         server.enableRequestProcessing();
+    }
+
+    /** Connections that are open. */
+    int connectionCount() {
+        return connections.total();
+    }
+
+    /** The counted bytes of requests that are incomplete or not answered. */
+    long queuedRequestBytes() {
+        return memory.usedBytes();
     }
 
     static TestSocketServer start() {

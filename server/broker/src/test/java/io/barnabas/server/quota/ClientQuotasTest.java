@@ -166,7 +166,7 @@ class ClientQuotasTest {
         }
 
         // Then
-        assertEquals(TrackedUsage.MAX_KEYS + 1, quotas.produce().trackedClients());
+        assertEquals(TrackedUsage.MAX_KEYS + 1, quotas.produce().clients().size());
         assertTrue(quotas.produce().of("mallory", "one more").record(1) > 0, "the rest is counted together");
         assertEquals(0, quotas.produce().of("alice", "app").record(1), "but not with other users");
 
@@ -175,7 +175,7 @@ class ClientQuotasTest {
         quotas.produce().of("alice", "app").record(1);
 
         // Then
-        assertEquals(1, quotas.produce().trackedClients());
+        assertEquals(1, quotas.produce().clients().size());
     }
 
     @Test

@@ -477,7 +477,7 @@ class IdlePartitionsTest {
     /** Checks for lagging followers after some time. Returns all proposals so far, as partition and in-sync set. */
     private List<String> proposalsAfterMs(long ms) {
         broker.nowMs += ms;
-        broker.manager.maybeShrinkIsrs();
+        broker.maybeShrinkIsrs();
         return broker.peers.proposals.stream()
                 .map(FakePeers.Proposed::proposal)
                 .map(proposal -> proposal.partition().partition() + " " + proposal.isr())

@@ -77,8 +77,8 @@ class LeaderSideTest {
 
         // When
         broker.nowMs += 30_001;
-        broker.manager.maybeShrinkIsrs();
-        broker.manager.maybeShrinkIsrs();
+        broker.maybeShrinkIsrs();
+        broker.maybeShrinkIsrs();
         broker.loop.run();
         assertEquals(0, produce.completed);
         assertEquals(1, broker.peers.proposals.size(), "one proposal at a time");
@@ -100,7 +100,7 @@ class LeaderSideTest {
 
         // When
         broker.nowMs += 30_001;
-        broker.manager.maybeShrinkIsrs();
+        broker.maybeShrinkIsrs();
         answer(0, Errors.NONE, List.of(0), 9);
         broker.loop.run();
 
@@ -277,7 +277,7 @@ class LeaderSideTest {
         live(0, 1);
         lead(List.of(0, 1), List.of(0, 1));
         broker.nowMs += 30_001;
-        broker.manager.maybeShrinkIsrs();
+        broker.maybeShrinkIsrs();
         assertEquals("0 shrinks, 0 expands, 0 failures", isrChanges(), "not before the answer");
 
         // When / Then

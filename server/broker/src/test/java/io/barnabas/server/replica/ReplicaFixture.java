@@ -14,6 +14,7 @@ import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.ManualScheduler;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,8 @@ final class ReplicaFixture {
             new Clock(),
             metrics);
 
+    private final ManualScheduler timer = new ManualScheduler();
+
     private final class Clock implements Time {
         @Override
         public long milliseconds() {
@@ -55,6 +58,14 @@ final class ReplicaFixture {
         public long nanoseconds() {
             return nowMs * 1_000_000;
         }
+    }
+
+    /** Runs the periodic check for lagging followers once. */
+    void maybeShrinkIsrs() {
+        if (timer.periodic.isEmpty()) {
+            manager.start(timer, timer);
+        }
+        timer.periodic.forEach(Runnable::run);
     }
 
     /** Leads these partitions of topic {@code orders} with this in-sync set. */

@@ -302,7 +302,7 @@ class ProducerStateCompatibilityTest {
         ours.activeProducers()
                 .forEach(e -> ourEntries.add(e.producerId() + " " + e.producerEpoch() + " "
                         + e.coordinatorEpoch() + " " + e.lastTimestamp() + " " + e.currentTxnFirstOffset() + " "
-                        + e.batchMetadata()));
+                        + e.toString().replaceFirst(".*batchMetadata=(.*)\\)", "$1")));
         theirEntries.sort(Comparator.naturalOrder());
         ourEntries.sort(Comparator.naturalOrder());
         assertEquals(theirEntries, ourEntries, what);

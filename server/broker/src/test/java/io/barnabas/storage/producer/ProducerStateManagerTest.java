@@ -93,8 +93,11 @@ class ProducerStateManagerTest {
         expect(Errors.INVALID_PRODUCER_EPOCH, data(2, 1, 1));
         expect(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, data(4, 1, 1));
         append(data(4, 0, 1));
+        ProducerStateEntry entry = producers.lastEntry(PRODUCER).orElseThrow();
         assertEquals(
-                1, producers.lastEntry(PRODUCER).orElseThrow().batchMetadata().size());
+                entry.lastDataOffset(),
+                entry.findDuplicate(data(4, 0, 1)).lastOffset(),
+                "the older epoch's batch with this sequence is forgotten");
     }
 
     @Test

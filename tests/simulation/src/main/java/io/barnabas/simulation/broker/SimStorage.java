@@ -93,7 +93,7 @@ final class SimStorage {
 
     /** Compacts the dirtiest log, if one is due. */
     void cleanOnce() {
-        cleaner.cleanOnce();
+        cleaner.newWorker(0).doWork();
         if (!cleaner.uncleanablePartitions().isEmpty() && !hasOfflineDirectory()) {
             throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());
         }

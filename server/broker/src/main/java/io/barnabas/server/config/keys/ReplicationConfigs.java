@@ -31,16 +31,6 @@ public final class ReplicationConfigs {
             "Time-out of requests between controller and brokers, milliseconds.");
     public static final ConfigKey<Integer> DEFAULT_REPLICATION_FACTOR =
             int32("default.replication.factor", 1, MEDIUM, "Replicas of a topic created without saying how many.");
-    public static final ConfigKey<Integer> DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS = int32(
-            "delete.records.purgatory.purge.interval.requests",
-            1,
-            MEDIUM,
-            "Finished delete-records requests kept before they are swept out.");
-    public static final ConfigKey<Integer> FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS = int32(
-            "fetch.purgatory.purge.interval.requests",
-            1000,
-            MEDIUM,
-            "Finished fetches kept before they are swept out.");
     public static final ConfigKey<String> INTER_BROKER_PROTOCOL_VERSION = string(
                     "inter.broker.protocol.version",
                     "3.9-IV0",
@@ -68,11 +58,6 @@ public final class ReplicationConfigs {
     public static final ConfigKey<Integer> NUM_REPLICA_FETCHERS = int32(
                     "num.replica.fetchers", 1, HIGH, "Threads that copy records from one other broker.")
             .clusterWide();
-    public static final ConfigKey<Integer> PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS = int32(
-            "producer.purgatory.purge.interval.requests",
-            1000,
-            MEDIUM,
-            "Finished produce requests kept before they are swept out.");
     public static final ConfigKey<Integer> REPLICA_FETCH_BACKOFF_MS = int32(
                     "replica.fetch.backoff.ms", 1000, MEDIUM, "Pause of a follower after a failed fetch, milliseconds.")
             .atLeast(0);
@@ -107,11 +92,6 @@ public final class ReplicationConfigs {
             null,
             MEDIUM,
             "Class that picks the replica a consumer reads from; unset is the leader.");
-    public static final ConfigKey<Integer> REPLICA_SOCKET_RECEIVE_BUFFER_BYTES = int32(
-            "replica.socket.receive.buffer.bytes",
-            65_536,
-            HIGH,
-            "SO_RCVBUF of followers, bytes; -1 leaves it to the system.");
     public static final ConfigKey<Integer> REPLICA_SOCKET_TIMEOUT_MS =
             int32("replica.socket.timeout.ms", 30_000, HIGH, "Time-out of a follower's requests, milliseconds.");
     public static final ConfigKey<String> SECURITY_INTER_BROKER_PROTOCOL = string(
@@ -134,8 +114,16 @@ public final class ReplicationConfigs {
             CONTROLLED_SHUTDOWN_RETRY_BACKOFF_MS,
             CONTROLLER_SOCKET_TIMEOUT_MS,
             DEFAULT_REPLICATION_FACTOR,
-            DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS,
-            FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS,
+            int32(
+                    "delete.records.purgatory.purge.interval.requests",
+                    1,
+                    MEDIUM,
+                    "Finished delete-records requests kept before they are swept out."),
+            int32(
+                    "fetch.purgatory.purge.interval.requests",
+                    1000,
+                    MEDIUM,
+                    "Finished fetches kept before they are swept out."),
             INTER_BROKER_PROTOCOL_VERSION,
             LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS,
             LEADER_IMBALANCE_PER_BROKER_PERCENTAGE,
@@ -146,7 +134,11 @@ public final class ReplicationConfigs {
                     HIGH,
                     "Threads that move replicas between log directories; unset is one per directory."),
             NUM_REPLICA_FETCHERS,
-            PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS,
+            int32(
+                    "producer.purgatory.purge.interval.requests",
+                    1000,
+                    MEDIUM,
+                    "Finished produce requests kept before they are swept out."),
             REPLICA_FETCH_BACKOFF_MS,
             REPLICA_FETCH_MAX_BYTES,
             REPLICA_FETCH_MIN_BYTES,
@@ -155,7 +147,11 @@ public final class ReplicationConfigs {
             REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS,
             REPLICA_LAG_TIME_MAX_MS,
             REPLICA_SELECTOR_CLASS,
-            REPLICA_SOCKET_RECEIVE_BUFFER_BYTES,
+            int32(
+                    "replica.socket.receive.buffer.bytes",
+                    65_536,
+                    HIGH,
+                    "SO_RCVBUF of followers, bytes; -1 leaves it to the system."),
             REPLICA_SOCKET_TIMEOUT_MS,
             SECURITY_INTER_BROKER_PROTOCOL,
             UNCLEAN_LEADER_ELECTION_ENABLE,

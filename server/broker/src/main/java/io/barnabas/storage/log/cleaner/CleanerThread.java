@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Does the work of one cleaner thread, one log at a time. A failure in one log does not stop the thread. */
-final class CleanerThread {
+public final class CleanerThread {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogCleaner");
 
     private final int id;
@@ -59,7 +59,7 @@ final class CleanerThread {
     }
 
     /** Cleans the dirtiest log, then does the retention of all compacted ones; false if nothing was cleaned. */
-    boolean doWork() {
+    public boolean doWork() {
         CleanableLog cleanable = manager.takeFilthiest().orElse(null);
         boolean cleaned = cleanable != null && clean(cleanable);
         for (UnifiedLog log : manager.takeDeletable()) {

@@ -111,7 +111,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
             int id = running.size();
             ScheduledExecutorService executor = threads.apply(id);
             running.add(executor);
-            CleanerThread thread = new CleanerThread(id, manager, () -> settings, throttler, () -> stopping, time);
+            CleanerThread thread = newWorker(id);
             workers.add(thread);
             executor.execute(() -> work(thread, executor));
         }
@@ -149,9 +149,9 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         }
     }
 
-    /** Cleans at most one log on this thread. Returns whether it did. For tests and tools. */
-    public boolean cleanOnce() {
-        return new CleanerThread(0, manager, () -> settings, throttler, () -> stopping, time).doWork();
+    /** Creates the work of a cleaner thread, but starts no thread. */
+    public CleanerThread newWorker(int id) {
+        return new CleanerThread(id, manager, () -> settings, throttler, () -> stopping, time);
     }
 
     /** Partitions whose logs could not be cleaned. The broker's log has the reasons. */

@@ -147,7 +147,7 @@ class LogCleanerTest {
         fill(log, 100);
         Map<String, Long> before = newest(log);
         long active = log.logSegments().get(log.numberOfSegments() - 1).baseOffset();
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(before, newest(log));
         assertEquals(200, log.logEndOffset());
         assertEquals(0, log.logSegments().get(0).baseOffset());
@@ -155,9 +155,9 @@ class LogCleanerTest {
                 read(log).stream().filter(record -> record.offset() < active).count();
         assertTrue(below <= 12, below + " records for twelve keys");
         assertEquals("0\n1\nfacts 0 " + active + "\n", checkpoint("a"));
-        assertFalse(cleaner.cleanOnce(), "nothing is dirty");
+        assertFalse(cleanOnce(), "nothing is dirty");
         fill(log, 30);
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(newest(log).size(), 12);
     }
 
@@ -166,12 +166,12 @@ class LogCleanerTest {
         overrides.put("facts", with("min.compaction.lag.ms", "60000"));
         UnifiedLog log = log(TP);
         fill(log, 50);
-        assertFalse(cleaner.cleanOnce());
+        assertFalse(cleanOnce());
         now += 60_001;
         log.updateHighWatermark(10);
-        assertFalse(cleaner.cleanOnce(), "the first segment holds the high watermark");
+        assertFalse(cleanOnce(), "the first segment holds the high watermark");
         log.updateHighWatermark(log.logEndOffset());
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
     }
 
     @Test
@@ -179,9 +179,9 @@ class LogCleanerTest {
         overrides.put("facts", with("max.compaction.lag.ms", "60000", "min.cleanable.dirty.ratio", "1.0"));
         UnifiedLog log = log(TP);
         fill(log, 50);
-        assertFalse(cleaner.cleanOnce());
+        assertFalse(cleanOnce());
         now += 61_000;
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
     }
 
     @Test
@@ -195,7 +195,7 @@ class LogCleanerTest {
         now -= 3_600_000;
 
         // Then
-        assertFalse(cleaner.cleanOnce());
+        assertFalse(cleanOnce());
     }
 
     private static Map<String, String> with(String... more) {
@@ -212,11 +212,11 @@ class LogCleanerTest {
         UnifiedLog first = log(TP);
         UnifiedLog second = log(new TopicPartition("facts2", 0));
         fill(first, 60);
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         fill(first, 30);
         fill(second, 60);
         long size = second.size();
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertTrue(second.size() < size, "it was dirty altogether");
     }
 
@@ -234,10 +234,10 @@ class LogCleanerTest {
         long before = bad.size();
         long goodBefore = good.size();
         cleaner.register(metrics);
-        while (cleaner.cleanOnce() || cleaner.uncleanablePartitions().isEmpty()) {
+        while (cleanOnce() || cleaner.uncleanablePartitions().isEmpty()) {
             now += 1;
         }
-        cleaner.cleanOnce();
+        cleanOnce();
         assertEquals(Set.of(TP), cleaner.uncleanablePartitions());
         String dir = bad.logDir().path().toString();
         assertEquals(1, value(ofManager("uncleanable-partitions-count").with("logDirectory", dir)));
@@ -263,9 +263,9 @@ class LogCleanerTest {
     void shouldPublishHowDirtyTheDirtiestLogWas() {
         cleaner.register(metrics);
         fill(log(TP), 100);
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(100, value(ofManager("max-dirty-percent")));
-        assertFalse(cleaner.cleanOnce());
+        assertFalse(cleanOnce());
         assertEquals(0, value(ofManager("max-dirty-percent")));
         now += 5_000;
         assertEquals(5_000L, value(ofManager("time-since-last-run-ms")));
@@ -296,7 +296,7 @@ class LogCleanerTest {
     void truncationTakesBackWhatWasNotedAsClean() throws IOException {
         UnifiedLog log = log(TP);
         fill(log, 100);
-        cleaner.cleanOnce();
+        cleanOnce();
         log.truncateTo(20);
         long active = log.logSegments().get(log.numberOfSegments() - 1).baseOffset();
         assertEquals("0\n1\nfacts 0 " + active + "\n", checkpoint("a"));
@@ -306,7 +306,7 @@ class LogCleanerTest {
     void deletionForgetsHowFarALogWasClean() throws IOException {
         UnifiedLog log = log(TP);
         fill(log, 100);
-        cleaner.cleanOnce();
+        cleanOnce();
         manager.asyncDelete(TP);
         assertEquals("0\n0\n", checkpoint("a"));
     }
@@ -315,12 +315,12 @@ class LogCleanerTest {
     void checkpointFollowsALogThatIsMoved() throws IOException {
         UnifiedLog log = log(TP);
         fill(log, 100);
-        cleaner.cleanOnce();
+        cleanOnce();
         String noted = checkpoint("a");
         UnifiedLog future = manager.createFutureLog(
                 log, manager.logDir(root.resolve("b").toString()).orElseThrow());
         fill(log, 100);
-        assertFalse(cleaner.cleanOnce(), "not while it is copied");
+        assertFalse(cleanOnce(), "not while it is copied");
         long next = 0;
         while (next < log.logEndOffset()) {
             Records records = log.read(next, 1500, FetchIsolation.LOG_END, true).records();
@@ -333,7 +333,7 @@ class LogCleanerTest {
         assertEquals("0\n0\n", checkpoint("a"));
         assertEquals(noted, checkpoint("b"));
         future.updateHighWatermark(future.logEndOffset());
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(12, newest(future).size());
     }
 
@@ -342,10 +342,10 @@ class LogCleanerTest {
         overrides.put("facts", Map.of("segment.bytes", "2000", "retention.ms", "1000"));
         UnifiedLog log = log(TP);
         fill(log, 100);
-        assertFalse(cleaner.cleanOnce());
+        assertFalse(cleanOnce());
         manager.updateTopicConfig("facts", COMPACT);
         now += 100_000;
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(0, log.logStartOffset());
         manager.updateTopicConfig("facts", Map.of("segment.bytes", "2000", "retention.ms", "1000"));
         manager.cleanupLogs();
@@ -357,14 +357,14 @@ class LogCleanerTest {
         overrides.put("facts", with("cleanup.policy", "compact,delete", "retention.ms", "100000"));
         UnifiedLog log = log(TP);
         fill(log, 100);
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         now += 200_000;
         manager.cleanupLogs();
         assertEquals(0, log.logStartOffset(), "that is the cleaner's work");
-        cleaner.cleanOnce();
+        cleanOnce();
         assertEquals(log.logEndOffset(), log.logStartOffset());
         fill(log, 100);
-        assertTrue(cleaner.cleanOnce());
+        assertTrue(cleanOnce());
         assertEquals(12, newest(log).size());
     }
 
@@ -381,12 +381,16 @@ class LogCleanerTest {
         append(log, "last");
         Map<String, Long> before = newest(log);
         int rounds = 0;
-        while (cleaner.cleanOnce()) {
+        while (cleanOnce()) {
             rounds++;
             assertEquals(before, newest(log));
         }
         assertTrue(rounds > 3, rounds + " rounds");
         long active = log.logSegments().get(log.numberOfSegments() - 1).baseOffset();
         assertTrue(read(log).stream().filter(record -> record.offset() < active).count() <= 301);
+    }
+
+    private boolean cleanOnce() {
+        return cleaner.newWorker(0).doWork();
     }
 }
