@@ -6,10 +6,12 @@
 # bin/cds-archive.sh makes start-up archives from LIBS/cds/{zookeeper,broker,registry,tool}.classlist, for any JDK.
 # This is also the first smoke test of a package: the build fails if a role cannot start.
 set -u
-libs=$1 tools=$2
+libs=$(cd "$1" && pwd) tools=$2
 base_dir=$(cd "$(dirname "$0")/../.." && pwd)
 bin=$base_dir/bin
 work=$(mktemp -d "${TMPDIR:-/tmp}/barnabas-classes.XXXXXX")
+# KAFKA_OPTS is split at spaces, so it names the lists relative to this folder.
+cd "$work" || exit 1
 export BARNABAS_NO_CDS=1 LOG_DIR=$work/logs
 mkdir -p "$libs/cds" "$LOG_DIR"
 rm -f "$libs"/cds/*
@@ -56,16 +58,16 @@ printf 'broker.id=0\nlisteners=PLAINTEXT://127.0.0.1:%s\nlog.dirs=%s\nzookeeper.
 
 printf 'listeners=http://127.0.0.1:%s\nkafkastore.bootstrap.servers=127.0.0.1:%s\n' "$registry_port" "$broker_port" > "$work/registry.properties"
 
-KAFKA_OPTS="-XX:DumpLoadedClassList=$libs/cds/zookeeper.classlist" \
+KAFKA_OPTS="-XX:DumpLoadedClassList=zookeeper.classlist" \
   "$bin/zookeeper-server-start.sh" "$work/zookeeper.properties" > "$work/zookeeper.out" 2>&1 &
 zookeeper_pid=$!
 wait_for "$zookeeper_port" $zookeeper_pid ZooKeeper
-KAFKA_OPTS="-XX:DumpLoadedClassList=$libs/cds/broker.classlist" \
+KAFKA_OPTS="-XX:DumpLoadedClassList=broker.classlist" \
   "$bin/kafka-server-start.sh" "$work/server.properties" > "$work/broker.out" 2>&1 &
 broker_pid=$!
 wait_for "$broker_port" $broker_pid "The broker"
 
-KAFKA_OPTS="-XX:DumpLoadedClassList=$libs/cds/registry.classlist" \
+KAFKA_OPTS="-XX:DumpLoadedClassList=registry.classlist" \
   "$bin/schema-registry-start.sh" "$work/registry.properties" > "$work/registry.out" 2>&1 &
 registry_pid=$!
 
@@ -87,7 +89,7 @@ metrics() (
 tool_runs=0
 run() {
   tool_runs=$((tool_runs + 1))
-  KAFKA_OPTS="-XX:DumpLoadedClassList=$work/tool-$tool_runs.classlist" \
+  KAFKA_OPTS="-XX:DumpLoadedClassList=tool-$tool_runs.classlist" \
     timeout 30 "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 || fail "$1 ${*:2} failed"
 }
 run_tool() { run "$1" --bootstrap-server "127.0.0.1:$broker_port" "${@:2}"; }
@@ -142,18 +144,18 @@ if [ "$tools" = all ]; then
   done
 fi
 # Also runs a command that fails. Its error message loads the logging classes, which a successful command never needs.
-KAFKA_OPTS="-XX:DumpLoadedClassList=$work/tool-mistake.classlist" \
+KAFKA_OPTS="-XX:DumpLoadedClassList=tool-mistake.classlist" \
   timeout 30 "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
 # Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
-awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' "$work"/tool-*.classlist > "$libs/cds/tool.classlist"
+awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' tool-*.classlist > tool.classlist
 
 # The lists of the servers are written when they exit.
 kill $registry_pid && wait $registry_pid; registry_pid=
 kill $broker_pid && wait $broker_pid; broker_pid=
 kill $zookeeper_pid && wait $zookeeper_pid; zookeeper_pid=
 for role in zookeeper broker registry tool; do
-  [ -s "$libs/cds/$role.classlist" ] || fail "no class list of the role $role was written"
+  [ -s $role.classlist ] && mv $role.classlist "$libs/cds" || fail "no class list of the role $role was written"
 done
 
 # No two runs record the same lists. So scripts/release supplies fixed ones.
