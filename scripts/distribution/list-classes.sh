@@ -9,9 +9,12 @@ set -u
 libs=$(cd "$1" && pwd) tools=$2
 base_dir=$(cd "$(dirname "$0")/../.." && pwd)
 bin=$base_dir/bin
+wait_seconds=120
 work=$(mktemp -d "${TMPDIR:-/tmp}/barnabas-classes.XXXXXX")
 # KAFKA_OPTS is split at spaces, so it names the lists relative to this folder.
 cd "$work" || exit 1
+# These may be set for a broker of the user, and name its ports and files.
+unset JMX_PORT CLASSPATH EXTRA_ARGS "${!KAFKA_@}" "${!SCHEMA_REGISTRY_@}"
 export BARNABAS_NO_CDS=1 LOG_DIR=$work/logs
 mkdir -p "$libs/cds" "$LOG_DIR"
 rm -f "$libs"/cds/*
@@ -33,27 +36,29 @@ fail() {
 
 listens() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
+# free_port N: prints a port whose remainder by 4 is N. A port looks free until its server starts, so two could get the same one.
 free_port() {
   local port
   for _ in {1..50}; do
-    port=$((20000 + RANDOM % 12000))
+    port=$((20000 + RANDOM % 3000 * 4 + $1))
     listens "$port" || { echo "$port"; return; }
   done
   return 1
 }
 
-# wait_for PORT PID NAME: waits up to 30 s until the port is open. The wait ends early if the process exits.
+# wait_for PORT PID NAME: waits until the port is open. The wait ends early if the process exits.
 wait_for() {
-  local deadline=$((SECONDS + 30))
+  local deadline=$((SECONDS + wait_seconds))
   until listens "$1"; do
     kill -0 "$2" 2>/dev/null || fail "$3 ended before it listened on port $1"
-    [ $SECONDS -lt $deadline ] || fail "$3 did not listen on port $1 within 30 s"
+    [ $SECONDS -lt $deadline ] || fail "$3 did not listen on port $1 within $wait_seconds s"
     read -rt 0.1 <> <(:) || :
   done
 }
 
-zookeeper_port=$(free_port) && broker_port=$(free_port) && http_port=$(free_port) && registry_port=$(free_port) || fail "no free port found"
-printf 'dataDir=%s\nclientPort=%s\nadmin.enableServer=false\nmaxClientCnxns=0\n' "$work/zookeeper" "$zookeeper_port" > "$work/zookeeper.properties"
+zookeeper_port=$(free_port 0) && broker_port=$(free_port 1) && http_port=$(free_port 2) && registry_port=$(free_port 3) ||
+  fail "no free port found"
+printf 'dataDir=%s\nclientPort=%s\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\nmaxClientCnxns=0\n' "$work/zookeeper" "$zookeeper_port" > "$work/zookeeper.properties"
 printf 'broker.id=0\nlisteners=PLAINTEXT://127.0.0.1:%s\nlog.dirs=%s\nzookeeper.connect=127.0.0.1:%s\noffsets.topic.replication.factor=1\noffsets.topic.num.partitions=1\ntransaction.state.log.replication.factor=1\ntransaction.state.log.min.isr=1\ntransaction.state.log.num.partitions=1\ngroup.initial.rebalance.delay.ms=0\nbarnabas.http.listener=127.0.0.1:%s\n' "$broker_port" "$work/data" "$zookeeper_port" "$http_port" > "$work/server.properties"
 
 printf 'listeners=http://127.0.0.1:%s\nkafkastore.bootstrap.servers=127.0.0.1:%s\n' "$registry_port" "$broker_port" > "$work/registry.properties"
@@ -90,7 +95,7 @@ tool_runs=0
 run() {
   tool_runs=$((tool_runs + 1))
   KAFKA_OPTS="-XX:DumpLoadedClassList=tool-$tool_runs.classlist" \
-    timeout 30 "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 || fail "$1 ${*:2} failed"
+    timeout $wait_seconds "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 || fail "$1 ${*:2} failed"
 }
 run_tool() { run "$1" --bootstrap-server "127.0.0.1:$broker_port" "${@:2}"; }
 
@@ -145,7 +150,7 @@ if [ "$tools" = all ]; then
 fi
 # Also runs a command that fails. Its error message loads the logging classes, which a successful command never needs.
 KAFKA_OPTS="-XX:DumpLoadedClassList=tool-mistake.classlist" \
-  timeout 30 "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
+  timeout $wait_seconds "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
 # Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
 awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' tool-*.classlist > tool.classlist
