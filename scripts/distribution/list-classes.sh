@@ -101,7 +101,7 @@ run_tool() { run "$1" --bootstrap-server "127.0.0.1:$broker_port" "${@:2}"; }
 
 run_tool kafka-topics.sh --create --topic classes --partitions 2
 for codec in none gzip snappy lz4 zstd; do
-  seq 1 100 | run_tool kafka-console-producer.sh --topic classes --compression-codec $codec
+  run_tool kafka-console-producer.sh --topic classes --compression-codec $codec < <(seq 1 100)
 done
 run_tool kafka-console-consumer.sh --topic classes --from-beginning --max-messages 500
 run_tool kafka-console-consumer.sh --topic classes --group classes --from-beginning --max-messages 500
