@@ -284,7 +284,7 @@ has_agent() {
 
 # names_plugin_of_apache ARGUMENT...: Apache's own reporters and SASL handlers are plugins without a jar of their own.
 names_plugin_of_apache() {
-  local word line plugin='^[^#!]*(kafka\.metrics\.reporters[ =:]+[^ =:[:cntrl:]]|(Unsecured[A-Za-z]*|Client)CallbackHandler)'
+  local word line plugin='^[^#!]*(kafka\.metrics\.reporters[ =:]+[^ =:[:cntrl:]]|(Unsecured[[:alpha:]]*|Client)CallbackHandler)'
   for word; do
     [[ ! $word =~ $plugin ]] || return 0
     # The files of other commands can be large.
