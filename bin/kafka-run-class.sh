@@ -396,6 +396,8 @@ fi
 
 # glibc keeps a malloc arena per thread, each with tens of MB of unused address space. Two arenas are enough here.
 export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
+# Java has only the text of a system error. If glibc translated it, the broker would take a full disk for a broken one.
+export LANGUAGE=C
 
 arguments=$#
 # Unquoted on purpose: each of these holds several options.

@@ -126,6 +126,13 @@ class StartScriptsIT {
     }
 
     @Test
+    void shouldNotLetTheSystemTranslateErrors() {
+        Installation.write(jdk.resolve("bin/java"), "#!/bin/sh", "echo \"$LANGUAGE\"");
+
+        assertEquals(List.of("C"), startedBroker(Map.of("LANGUAGE", "tr")));
+    }
+
+    @Test
     void shouldWaitForADebuggerOnRequest() {
         Map<String, String> environment =
                 Map.of("KAFKA_DEBUG", "y", "JAVA_DEBUG_PORT", "*:5006", "DEBUG_SUSPEND_FLAG", "y");
