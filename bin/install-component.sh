@@ -25,7 +25,7 @@ take_lock() {
   lock=$1
   until ln -s $$ "$lock" 2> /dev/null; do
     holder=$(readlink "$lock") || { [ -w "${lock%/*}" ] || die "${lock%/*} cannot be written."; continue; }
-    if ! ps -p "$holder" > /dev/null; then
+    if [ ! -d "/proc/$holder" ] && ! ps -p "$holder" > /dev/null 2>&1; then
       rm -f "$lock"
     else
       $waits || say "Waiting for process $holder, which installs a component"
