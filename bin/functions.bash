@@ -11,6 +11,11 @@ property() {
 # pause SECONDS: like sleep, without starting a program.
 pause() { read -rt "$1" <> <(:) || :; }
 
+# command_line PID: prints nothing if there is no such process. A minimal Linux has no ps.
+command_line() {
+  if [ -d /proc/self ]; then tr '\0' ' ' 2> /dev/null < "/proc/$1/cmdline"; else ps -o args= -p "$1"; fi
+}
+
 # listens HOST PORT
 listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
 

@@ -14,8 +14,8 @@ die() { printf '\nquickstart: %s\n' "$*" >&2; exit 1; }
 
 answers() { timeout 10 "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
 
-# runs PATTERN: whether a server from this tree is running.
-runs() { ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
+# runs PATTERN: whether a server from this tree is running. Without ps, only the time limit ends a wait.
+runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
 
 # wait_until DESCRIPTION PATTERN LOG COMMAND...: shows progress on one line. The wait ends early if the process dies.
 wait_until() {
