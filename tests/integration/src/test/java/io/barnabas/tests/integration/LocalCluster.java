@@ -31,9 +31,14 @@ public final class LocalCluster implements AutoCloseable {
 
     public static LocalCluster started(Path work, String... overrides) {
         LocalCluster cluster = new LocalCluster(work);
-        cluster.startZooKeeper();
-        cluster.startBroker(overrides);
-        return cluster;
+        try {
+            cluster.startZooKeeper();
+            cluster.startBroker(overrides);
+            return cluster;
+        } catch (RuntimeException | Error e) {
+            cluster.close();
+            throw e;
+        }
     }
 
     public String bootstrap() {
@@ -61,6 +66,7 @@ public final class LocalCluster implements AutoCloseable {
                 work.resolve("zookeeper.properties"),
                 "dataDir=" + work.resolve("zookeeper"),
                 "clientPort=" + zooKeeperPort,
+                "clientPortAddress=127.0.0.1",
                 "maxClientCnxns=0",
                 "admin.enableServer=false");
         zooKeeper = Installation.start(work, "zookeeper-server-start.sh", file.toString());

@@ -215,14 +215,15 @@ class StartMistakesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "clientPort=2181,dataDir",
+        "clientPort=PORT,dataDir",
         "dataDir=DIR,clientPort",
         "dataDir=DIR;clientPort=abc,abc",
-        "dataDir=DIR;clientPort=2181;tickTime=x,x"
+        "dataDir=DIR;clientPort=PORT;tickTime=x,x"
     })
     void shouldNameWhatIsWrongInZooKeeperProperties(String settings, String word) {
-        String[] lines =
-                settings.replace("DIR", work.resolve("zookeeper").toString()).split(";");
+        String[] lines = settings.replace("PORT", "" + Ports.free())
+                .replace("DIR", work.resolve("zookeeper").toString())
+                .split(";");
         Path file = Installation.write(work.resolve("zookeeper.properties"), lines);
         try (RunningProcess process = Installation.start(work, "zookeeper-server-start.sh", file.toString())) {
             assertRefused(process, word);

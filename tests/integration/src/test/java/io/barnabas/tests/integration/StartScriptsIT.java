@@ -291,9 +291,11 @@ class StartScriptsIT {
                 "esac; }",
                 "kill() { shift 2; echo \"$@\" >&2; }");
 
+        // Signal 0 would not harm a real broker if bash ignored the file, as it does in its POSIX mode.
+        Map<String, String> environment = Map.of("BASH_ENV", functions.toString(), "SIGNAL", "0");
+
         // When
-        RunningProcess stop =
-                Installation.start(work, Map.of("BASH_ENV", functions.toString()), "kafka-server-stop.sh", argument);
+        RunningProcess stop = Installation.start(work, environment, "kafka-server-stop.sh", argument);
 
         // Then
         assertEquals(signalled.isEmpty() ? 1 : 0, stop.awaitExit(LIMIT), stop.transcript());

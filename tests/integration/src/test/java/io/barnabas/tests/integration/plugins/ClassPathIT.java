@@ -41,6 +41,8 @@ class ClassPathIT {
         Installation.write(
                 home.resolve("server.properties"),
                 "zookeeper.connect=127.0.0.1:1",
+                "listeners=PLAINTEXT://127.0.0.1:" + Ports.free(),
+                "log.dirs=data",
                 "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
                 "#kafka.metrics.reporters=a.B",
                 "kafka.metrics.reporters=");
@@ -147,7 +149,11 @@ class ClassPathIT {
                 + " && jar cf libs/netty-transport-native-epoll-4.1.0.Final-linux.jar META-INF/native");
         int zooKeeperPort = Ports.free();
         String address = "127.0.0.1:" + Ports.free();
-        Installation.write(home.resolve("zookeeper.properties"), "dataDir=zookeeper", "clientPort=" + zooKeeperPort);
+        Installation.write(
+                home.resolve("zookeeper.properties"),
+                "dataDir=zookeeper",
+                "clientPort=" + zooKeeperPort,
+                "clientPortAddress=127.0.0.1");
         Installation.write(
                 home.resolve("server.properties"),
                 "zookeeper.connect=127.0.0.1:" + zooKeeperPort,
