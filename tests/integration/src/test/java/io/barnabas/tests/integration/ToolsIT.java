@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,8 +115,10 @@ class ToolsIT {
 
     @Test
     void shouldUnderstandPastedDashes() {
-        RunningProcess listed = Installation.run(
-                work, "kafka-topics.sh", "\u2013\u2013bootstrap-server", cluster.bootstrap(), "\u2014list");
+        // Without a UTF-8 locale, this JVM would pass question marks. So bash makes the bytes of two en dashes and an em dash.
+        String command = "exec \"$0\" $'\\xe2\\x80\\x93\\xe2\\x80\\x93bootstrap-server' \"$1\" $'\\xe2\\x80\\x94list'";
+        RunningProcess listed = Installation.start(
+                work, List.of("bash", "-c", command), Map.of(), "kafka-topics.sh", cluster.bootstrap());
         assertEquals(0, listed.awaitExit(LIMIT), listed.transcript());
     }
 

@@ -35,11 +35,14 @@ class JmxExporterIT {
     @Test
     void shouldExportWhatDashboardsRead() throws Exception {
         // Given
-        Path rules = resource("jmx-exporter.yml");
+        // KAFKA_OPTS is split at spaces, and the path of the checkout may have some.
+        Path jar = Files.copy(AGENT, work.resolve(AGENT.getFileName()));
+        Path rules = Files.copy(resource("jmx-exporter.yml"), work.resolve("rules.yml"));
         List<String> wanted = Files.readAllLines(resource("dashboard-metrics.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
-        String agent = "-javaagent:" + AGENT + "=127.0.0.1:" + port + ":" + rules;
+        // The exporter lowers the case of names in the default locale. In Turkish, BytesInPerSec would get a dotless i.
+        String agent = "-Duser.language=en -javaagent:" + jar + "=127.0.0.1:" + port + ":" + rules;
         // Simulate a long class path. The JDK truncates such a command line when it reports it.
         String options = agent + " -Dlong=" + "x".repeat(5_000);
         try (BrokerOfProduct broker = BrokerOfProduct.start(Product.BARNABAS, work, Map.of("KAFKA_OPTS", options))) {

@@ -80,7 +80,9 @@ class FaultyReportersIT {
     @Test
     void shouldLoadNothingForTheJmxExporterOrForAChangeOfOtherSettings() throws Exception {
         // Given
-        Path exporter = Installation.HOME.resolve("tests/integration/target/agents/jmx_prometheus_javaagent.jar");
+        Path jar = Installation.HOME.resolve("tests/integration/target/agents/jmx_prometheus_javaagent.jar");
+        // KAFKA_OPTS is split at spaces, and the path of the checkout may have some.
+        Path exporter = Files.copy(jar, work.resolve(jar.getFileName()));
         Path rules = Installation.write(work.resolve("rules.yml"), "rules: []");
         Map<String, String> environment = new HashMap<>(PluginJars.examples(work));
         environment.put(
