@@ -1,13 +1,14 @@
 package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,22 +32,33 @@ class SchemaRegistryIT {
                 () -> registries.process(number).transcript());
     }
 
+    /** Only the last election counts, because an earlier one may have had the same result. */
+    private static void awaitLeader(RunningProcess registry, String url) {
+        Await.until(
+                url + " is the leader",
+                ELECTION_LIMIT,
+                () -> registry.out().stream()
+                        .filter(line -> line.contains("The leader is http"))
+                        .reduce("", (earlier, later) -> later)
+                        .contains(url),
+                registry::transcript);
+    }
+
     @Test
     void shouldGiveEachIdOnceWhenLeadersStopAndDie() throws Exception {
         try (LocalCluster cluster = LocalCluster.started(work);
                 SchemaRegistries registries = new SchemaRegistries(work)) {
-            // Given
-            registries.start(cluster.bootstrap());
-            registries.start(cluster.bootstrap());
-            int leader = registries.url(0).compareTo(registries.url(1)) < 0 ? 0 : 1;
-            int other = 1 - leader;
-            registries.process(other).awaitLine("The leader is " + registries.url(leader), ELECTION_LIMIT);
+            // Given: the registry with the lower port starts second, and takes the lead
+            int[] ports = IntStream.of(Ports.free(), Ports.free()).sorted().toArray();
+            int other = registries.start(cluster.bootstrap(), Map.of(), ports[1]);
+            int leader = registries.start(cluster.bootstrap(), Map.of(), ports[0]);
+            awaitLeader(registries.process(other), registries.url(leader));
             register(registries, leader, "one");
             register(registries, other, "two");
 
             // When
             registries.process(leader).signal("STOP");
-            registries.process(other).awaitLine("The leader is " + registries.url(other), ELECTION_LIMIT);
+            awaitLeader(registries.process(other), registries.url(other));
             register(registries, other, "three");
             registries.process(leader).signal("CONT");
 
@@ -60,7 +72,7 @@ class SchemaRegistryIT {
             register(registries, other, "five");
             assertEquals(5, new HashSet<>(ids).size(), ids.toString());
             assertEquals(ids.get(3), registries.register(other, "four"), "both know all schemas");
-            assertTrue(registries.process(other).terminate() >= 0);
+            assertEquals(143, registries.process(other).terminate());
         }
     }
 }
