@@ -284,7 +284,7 @@ class NewcomerMistakesIT {
                     elsewhere, "kafka-console-producer.sh", "--bootstrap-server", lost.bootstrap(), "--topic", "t")) {
                 producer.type("lost\n");
                 producer.awaitLine("advertises itself as " + NOWHERE + ":9092", LIMIT);
-                assertTrue(producer.said("check advertised.listeners of that broker"), producer.transcript());
+                producer.awaitLine("check advertised.listeners of that broker", LIMIT);
             }
         }
     }
@@ -337,8 +337,7 @@ class NewcomerMistakesIT {
                     "readers")) {
                 consumer.awaitLine("lower it in server.properties", LIMIT);
                 assertTrue(consumer.said("offsets.topic.replication.factor"), consumer.transcript());
-                assertTrue(alone.broker().said("offsets.topic.replication.factor"), () -> alone.broker()
-                        .transcript());
+                alone.broker().awaitLine("offsets.topic.replication.factor", LIMIT);
             }
         }
     }

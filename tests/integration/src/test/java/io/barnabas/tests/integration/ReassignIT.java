@@ -133,6 +133,9 @@ class ReassignIT {
                         .filter(line -> line.contains("throttle limit") || line.startsWith("Successfully started"))
                         .count());
         Await.until("the partitions have moved", LIMIT, () -> replicasAre(List.of(2, 3), List.of(3, 2)), this::state);
+        // The tool asks any broker. The leaders change in the last update of a move.
+        admin.awaitLeader("orders", 0, 2);
+        admin.awaitLeader("orders", 1, 3);
         assertEquals(
                 List.of(
                         "Status of partition reassignment:",
@@ -142,8 +145,11 @@ class ReassignIT {
                         "Clearing broker-level throttles on brokers 1,2,3",
                         "Clearing topic-level throttles on topic orders"),
                 reassign(0, "--verify"));
-        List<String> settings = tool("kafka-configs.sh", 0, "--describe", "--entity-type", "brokers");
-        assertTrue(settings.stream().noneMatch(line -> line.contains("throttled")), settings::toString);
+        Await.until(
+                "every broker has dropped its throttle",
+                LIMIT,
+                () -> tool("kafka-configs.sh", 0, "--describe", "--entity-type", "brokers").stream()
+                        .noneMatch(line -> line.contains("throttled")));
         admin.awaitInSync("orders", 2);
         assertEquals(
                 RECORDS,

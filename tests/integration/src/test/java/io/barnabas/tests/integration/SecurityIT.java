@@ -226,8 +226,9 @@ class SecurityIT {
             ExecutionException failure = assertThrows(
                     ExecutionException.class, () -> admin.listTopics().names().get());
             assertInstanceOf(org.apache.kafka.common.errors.TimeoutException.class, failure.getCause());
+            // On a busy machine, the call may time out before the client has sent anything. It keeps trying while it is open.
+            cluster.broker().awaitLine("this is not a TLS handshake, but listener SSL is encrypted", LIMIT);
         }
-        cluster.broker().awaitLine("this is not a TLS handshake, but listener SSL is encrypted", LIMIT);
     }
 
     @Test

@@ -1,21 +1,14 @@
 package io.barnabas.tests.integration.metrics;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.tools.attach.VirtualMachine;
-import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.Product;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import javax.management.MBeanServerConnection;
-import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -44,20 +37,8 @@ class AttachedMonitorIT {
 
             // Then
             try (JMXConnector monitor = JMXConnectorFactory.connect(address)) {
-                MBeanServerConnection server = monitor.getMBeanServerConnection();
-                ObjectName messages = new ObjectName(
-                        "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=" + Load.TOPIC);
-                Await.until("the MBeans exist", Duration.ofSeconds(30), () -> exists(server, messages));
-                assertEquals((long) Load.RECORDS, server.getAttribute(messages, "Count"));
+                Load.awaitCounted(monitor.getMBeanServerConnection());
             }
-        }
-    }
-
-    private static boolean exists(MBeanServerConnection server, ObjectName name) {
-        try {
-            return server.isRegistered(name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

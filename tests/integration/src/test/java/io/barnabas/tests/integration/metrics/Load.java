@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -60,6 +62,13 @@ final class Load {
         } catch (InterruptedException | ExecutionException e) {
             throw new AssertionError("a request failed", e);
         }
+    }
+
+    /** Waits until an MBean has counted all records. The markers of a transaction are written after its response. */
+    static void awaitCounted(MBeanServerConnection server) {
+        String name = "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=" + TOPIC;
+        Await.until(name + " is " + RECORDS, LIMIT, () -> server.getAttribute(new ObjectName(name), "Count")
+                .equals((long) RECORDS));
     }
 
     private void prepare(Admin admin) throws InterruptedException, ExecutionException {

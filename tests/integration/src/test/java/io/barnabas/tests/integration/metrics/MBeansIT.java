@@ -205,7 +205,11 @@ class MBeansIT {
     }
 
     @Test
-    void shouldPrintValuesWithTheJmxTool() {
+    void shouldPrintValuesWithTheJmxTool() throws IOException {
+        try (JMXConnector ours = PORTS.get(Product.BARNABAS).connect()) {
+            Load.awaitCounted(ours.getMBeanServerConnection());
+        }
+
         RunningProcess tool = Installation.run(
                 work,
                 "kafka-jmx.sh",

@@ -67,6 +67,8 @@ class ReportersIT {
                 "kafka.csv.metrics.dir=" + csv);
         client = ReporterClient.of(broker.bootstrap());
         client.fill("with.dot");
+        // The reporter polls. It must see this value before a test creates another topic.
+        await("TotalTimeMs request.CreateTopics = Histogram 1, is in range: true");
     }
 
     @AfterAll
