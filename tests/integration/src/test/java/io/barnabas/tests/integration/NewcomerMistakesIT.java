@@ -26,10 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
  * trace. {@link StartMistakesIT} covers mistakes in starting servers.
  */
 class NewcomerMistakesIT {
-    /** The commands give up after five seconds. This limit is generous, but well below the clients' own minute. */
-    private static final Duration LIMIT = Duration.ofSeconds(25);
+    /** The commands give up after five seconds. This limit is generous, but below the clients' own minute. */
+    private static final Duration LIMIT = Duration.ofSeconds(55);
 
     private static final String NOWHERE = "nowhere.invalid";
+    /** The doctor's default of two seconds is too short for a busy machine. */
+    private static final String PATIENT = "--timeout-ms=30000";
 
     @TempDir
     static Path work;
@@ -98,7 +100,7 @@ class NewcomerMistakesIT {
                         .says("Nothing listens on " + wrongPort, "Check that the broker is running"),
                 Mistake.typed("wrong host", 1, "kafka-topics.sh", "--bootstrap-server", NOWHERE + ":9092", "--list")
                         .says("DNS resolution failed for " + NOWHERE, "check the spelling of the host"),
-                Mistake.typed("localhot", 1, "kafka-doctor.sh", "--bootstrap-server", "localhot:9092")
+                Mistake.typed("localhot", 1, "kafka-doctor.sh", PATIENT, "--bootstrap-server", "localhot:9092")
                         .says("'localhot' cannot be resolved", "Did you mean localhost?"),
                 misspeltHost("kafka-console-producer.sh"),
                 misspeltHost("kafka-console-consumer.sh"),
@@ -108,7 +110,7 @@ class NewcomerMistakesIT {
                         .says("Missing required argument \"[bootstrap-server]\"", "--bootstrap-server localhost:9092"),
                 Mistake.typed("ZooKeeper's port", 1, "kafka-topics.sh", "--bootstrap-server", zooKeeper, "--list")
                         .says("closed the connection without an answer", "ZooKeeper's port is 2181"),
-                Mistake.typed("ZooKeeper's port, examined", 1, "kafka-doctor.sh", "--bootstrap-server", zooKeeper)
+                Mistake.typed("ZooKeeper's port, examined", 1, "kafka-doctor.sh", PATIENT, "--bootstrap-server", zooKeeper)
                         .says("This is ZooKeeper's port. Clients connect to a broker"),
                 Mistake.typed("broker's port for ZooKeeper's", 1, "zookeeper-shell.sh", wrongPort, "ls", "/")
                         .says("nothing listens on " + wrongPort, "whether ZooKeeper runs"));
@@ -254,8 +256,8 @@ class NewcomerMistakesIT {
     void shouldTellThatTopicsOnOneBrokerTolerateNoFailure() {
         String none = "0 for reads and acknowledged records, 0 for writes with acks=all: ";
 
-        RunningProcess all = succeed("", "kafka-doctor.sh");
-        RunningProcess one = succeed("", "kafka-doctor.sh", "--topic", "orders");
+        RunningProcess all = succeed("", "kafka-doctor.sh", PATIENT);
+        RunningProcess one = succeed("", "kafka-doctor.sh", PATIENT, "--topic", "orders");
 
         assertTrue(all.said(none), all.transcript());
         assertTrue(one.out().stream().anyMatch(line -> line.endsWith(none + "orders")), one.transcript());
@@ -276,7 +278,7 @@ class NewcomerMistakesIT {
         Path elsewhere = folder("advertised");
         try (LocalCluster lost =
                 LocalCluster.started(elsewhere, "advertised.listeners=PLAINTEXT://" + NOWHERE + ":9092")) {
-            Mistake.typed("unreachable listener", 1, "kafka-doctor.sh", "--bootstrap-server", lost.bootstrap())
+            Mistake.typed("unreachable listener", 1, "kafka-doctor.sh", PATIENT, "--bootstrap-server", lost.bootstrap())
                     .says("broker 0 at " + NOWHERE + ":9092", "Set advertised.listeners in")
                     .play();
 

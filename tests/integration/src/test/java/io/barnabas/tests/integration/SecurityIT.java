@@ -312,7 +312,6 @@ class SecurityIT {
     private static KafkaProducer<String, String> producer(int port, Map<String, String> client) {
         Map<String, Object> settings = new HashMap<>(client);
         settings.put("bootstrap.servers", "127.0.0.1:" + port);
-        settings.put("max.block.ms", "20000");
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 

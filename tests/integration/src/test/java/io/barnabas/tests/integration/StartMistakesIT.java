@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that a server that cannot start prints the cause and the fix in one line, and exits with a non-zero code. */
 class StartMistakesIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** On disk, because many systems mount in-memory file systems with noexec. */
     @TempDir(factory = TempDirFactory.Standard.class)

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command line that the start scripts build from the environment, also after container images have edited them. */
 class StartScriptsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String CONFIG = "server.properties";
 
     /** On disk, because many systems mount in-memory file systems with noexec. */

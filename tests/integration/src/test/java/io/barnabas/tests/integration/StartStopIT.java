@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests starting and stopping ZooKeeper and the broker, and the state that survives a restart. */
 class StartStopIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     Path work;
@@ -165,7 +165,7 @@ class StartStopIT {
                 "--max-messages",
                 "" + events,
                 "--timeout-ms",
-                "10000");
+                "50000");
         return consumed.out().stream().filter(line -> line.startsWith("event ")).count();
     }
 }

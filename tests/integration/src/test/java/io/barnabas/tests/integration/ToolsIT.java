@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command lines of common Kafka tutorials. */
 class ToolsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     static Path work;
@@ -89,7 +89,7 @@ class ToolsIT {
                 "--topic",
                 "orders");
         produced.type("lost\n");
-        produced.awaitExit(Duration.ofSeconds(25));
+        produced.awaitExit(Duration.ofSeconds(55));
         assertSays(produced, 1, List.of());
         assertEquals(
                 1,

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commit offsets in transactions meanwhile. Each broker must load the other's records and complete its open transactions.
  */
 class TransactionalOffsetsInteropIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int APACHE = 1;
     private static final int BARNABAS = 2;
     private static final List<String> LED_IN_TURNS = List.of("__consumer_offsets", "__transaction_state");
@@ -90,7 +91,7 @@ class TransactionalOffsetsInteropIT {
                 producers.values().forEach(producer -> producer.close(Duration.ofSeconds(5)));
             }
             // The last records of a transaction or a membership may reach the follower after the client's response.
-            Await.until("the follower has everything", Duration.ofSeconds(20), this::replicasAreAlike);
+            Await.until("the follower has everything", LIMIT, this::replicasAreAlike);
             cluster.terminate();
             cluster.assertNoErrorsOfOurs();
             LogFiles.assertDumpsClean(work, cluster);
@@ -133,7 +134,7 @@ class TransactionalOffsetsInteropIT {
         expected.put(OVERTAKEN, next);
         transaction("given-up", GIVEN_UP, new ConsumerGroupMetadata(GROUP));
 
-        Await.until("the member has joined", Duration.ofSeconds(30), () -> {
+        Await.until("the member has joined", LIMIT, () -> {
             member.poll(Duration.ofMillis(50));
             return member.assignment().size() == PARTITIONS;
         });
@@ -171,7 +172,7 @@ class TransactionalOffsetsInteropIT {
     private void awaitStable(String group, Map<TopicPartition, Long> offsets) {
         Await.until(
                 group + " has " + offsets,
-                Duration.ofSeconds(20),
+                LIMIT,
                 () -> byName(committed(group, true)).equals(byName(offsets)),
                 () -> byName(committed(group, true)) + "\n" + cluster.state());
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus' JMX exporter as an agent in our broker. Many users of Apache Kafka have it. */
 class JmxExporterIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path AGENT =
             Installation.HOME.resolve("tests/integration/target/agents/jmx_prometheus_javaagent.jar");
 

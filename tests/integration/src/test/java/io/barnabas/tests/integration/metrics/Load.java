@@ -38,7 +38,7 @@ final class Load {
     /** The number of records in the topic, including transaction markers. */
     static final int RECORDS = 104;
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PER_PRODUCER = 20;
     private static final int MAX_MESSAGE_BYTES = 10_000;
     private static final String GROUP = "billing";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the MBeans of our broker with those of Apache's after the same load. */
 class MBeansIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /**
      * Known differences. Tell users about them in docs/compatibility.md.

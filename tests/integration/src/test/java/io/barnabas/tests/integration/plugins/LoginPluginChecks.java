@@ -123,7 +123,7 @@ abstract class LoginPluginChecks {
                 "super.users=User:ANONYMOUS@guests;User:broker@ticket.brokers;User:root@plain",
                 "delegation.token.secret.key=secret",
                 "ssl.client.auth=required",
-                "barnabas.plugin.timeout.ms=2000",
+                "barnabas.plugin.timeout.ms=6000",
                 "barnabas.sasl.oauthbearer.allow.unsigned.tokens=true",
                 "inter.broker.listener.name=INTERNAL",
                 "sasl.mechanism.inter.broker.protocol=" + OAUTH,

@@ -62,7 +62,7 @@ class LoginPluginsIT extends LoginPluginChecks {
         assertThrows(EOFException.class, () -> answerTo("EXTRA", "PLAIN", "\0hangs\0x"));
 
         // Then
-        awaitLog("The plugin " + EXAMPLES + "DirectoryPlainHandler did not answer within 2000 ms");
+        awaitLog("The plugin " + EXAMPLES + "DirectoryPlainHandler did not answer within 6000 ms");
         assertEquals("bob@plain", nameOf("BUILTIN", "PLAIN", "username=bob password=file"));
         assertEquals(0, answerTo("DIRECTORY", "PLAIN", "\0bob\0bob-directory").errorCode());
         setListeners(listeners);

@@ -35,13 +35,13 @@ class RequestPluginsIT extends RequestPluginChecks {
 
     @Override
     List<String> furtherSettings() {
-        return List.of("barnabas.plugin.timeout.ms=4000", "barnabas.http.listener=127.0.0.1:" + httpPort);
+        return List.of("barnabas.plugin.timeout.ms=8000", "barnabas.http.listener=127.0.0.1:" + httpPort);
     }
 
     @ParameterizedTest
     @CsvSource({
         "throws, failed: java.lang.IllegalStateException: The policy server is down",
-        "hangs, did not answer within 4000 ms"
+        "hangs, did not answer within 8000 ms"
     })
     void shouldCloseTheConnectionInsteadOfExecutingTheRequest(String topic, String reason) throws Exception {
         try (Admin once = Admin.create(Map.of("bootstrap.servers", broker.bootstrap(), "retries", "0"))) {
