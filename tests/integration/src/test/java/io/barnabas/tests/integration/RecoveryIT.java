@@ -52,7 +52,8 @@ class RecoveryIT {
                 Await.until("some are written", LIMIT, () -> writer.acknowledged() > FLUSHED + 100);
                 cluster.broker().killHard();
                 damage(cluster);
-                cluster.launchBroker(SETTINGS);
+                // If the kill comes late, periodic tasks must not have advanced the recovery points.
+                cluster.launchBroker("log.initial.task.delay.ms=3600000");
                 cluster.broker().awaitLine("Recovering " + PARTITIONS + " logs", LIMIT);
                 cluster.broker().killHard();
 
