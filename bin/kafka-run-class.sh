@@ -317,6 +317,9 @@ class_path+=${CLASSPATH:+:$CLASSPATH}
 # Netty would load no native library at all if another release of it is on the class path too. Now it warns, and takes the first.
 netty_opts=
 [[ ${#other_jars[@]} = 0 && -z ${CLASSPATH-} ]] || netty_opts=-Dio.netty.native.detectNativeLibraryDuplicates=false
+# Apache's classes change the case of names in the default locale. In Turkish, they cannot read the settings of a broker.
+locale_opts=
+[ ${#plugin_jars[@]} = 0 ] || locale_opts=-Duser.language=en
 
 # find_archive FOLDER: sets archive, and fails if that is missing or older than a jar.
 find_archive() {
@@ -403,7 +406,7 @@ arguments=$#
 # Unquoted on purpose: each of these holds several options.
 # shellcheck disable=SC2086
 set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
-  $netty_opts "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
+  $netty_opts $locale_opts "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
   -cp "$class_path" "${jvm_args[@]}" "$class" "$@"
 
 if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then

@@ -103,6 +103,15 @@ class ClassPathIT {
     }
 
     @Test
+    void shouldRunApachesClassesInEnglish() {
+        fakeComponent(".");
+
+        RunningProcess command = run("BARNABAS_PRINT_COMMAND=1 CLASSPATH=a " + BROKER);
+
+        assertTrue(command.out().contains("-Duser.language=en"), command::transcript);
+    }
+
+    @Test
     void shouldPutOurJarsFirstAndSkipAnOutdatedComponent() {
         // Given
         String registry = "bin/schema-registry-start.sh registry.properties";
