@@ -2,14 +2,17 @@ package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests console consumers in groups: they resume at committed offsets, share partitions, and take over from stopped members. */
 class ConsoleGroupIT {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration SHORT_SESSION = Duration.ofSeconds(6);
+
+    /** The test does not wait until it expires, so a member with this session must leave its group when it stops. */
+    private static final Duration LONG_SESSION = LIMIT.multipliedBy(2);
+
     private static final int SIGTERM_EXIT = 143;
     private static final int SIGINT_EXIT = 130;
 
@@ -27,15 +35,23 @@ class ConsoleGroupIT {
     private static final List<RunningProcess> CONSUMERS = new ArrayList<>();
 
     private static LocalCluster cluster;
+    private static KafkaProducer<String, String> producer;
+    private static int round;
 
     @BeforeAll
     static void start() {
         cluster = LocalCluster.started(work, "offsets.topic.num.partitions=4");
+        producer = Events.producer(cluster.bootstrap(), "none");
+        // A consumer prints a warning if it has to wait for the creation of the offsets topic.
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            ClusterAdmin.get(admin.listConsumerGroupOffsets("any").all());
+        }
     }
 
     @AfterAll
     static void stop() {
         CONSUMERS.forEach(RunningProcess::close);
+        producer.close();
         cluster.close();
     }
 
@@ -45,17 +61,11 @@ class ConsoleGroupIT {
         assertEquals(0, created.awaitExit(LIMIT), created.transcript());
     }
 
-    private static void produce(String topic, String lines) {
-        RunningProcess produced = cluster.toolWithInput(
-                lines,
-                "kafka-console-producer.sh",
-                "--topic",
-                topic,
-                "--property",
-                "parse.key=true",
-                "--property",
-                "key.separator=:");
-        assertEquals(0, produced.awaitExit(LIMIT), produced.transcript());
+    private static void produce(String topic, int partition, String... values) {
+        for (String value : values) {
+            producer.send(new ProducerRecord<>(topic, partition, null, value));
+        }
+        producer.flush();
     }
 
     private static RunningProcess consumer(String... arguments) {
@@ -66,17 +76,15 @@ class ConsoleGroupIT {
         return consumer;
     }
 
-    private static RunningProcess member(String topic) {
+    private static RunningProcess member(String topic, Duration session) {
         return consumer(
                 "--topic",
                 topic,
                 "--group",
                 "shared-" + topic,
                 "--from-beginning",
-                "--property",
-                "print.partition=true",
                 "--consumer-property",
-                "session.timeout.ms=6000",
+                "session.timeout.ms=" + session.toMillis(),
                 "--consumer-property",
                 "heartbeat.interval.ms=500");
     }
@@ -90,7 +98,7 @@ class ConsoleGroupIT {
 
     @Test
     void shouldGoOnWhereTheGroupStopped() {
-        produce("resume", "a:1\na:2\na:3\na:4\na:5\n");
+        produce("resume", 0, "1", "2", "3", "4", "5");
         assertEquals(
                 List.of("1", "2"),
                 ran("--topic", "resume", "--group", "r", "--from-beginning", "--max-messages", "2")
@@ -111,83 +119,65 @@ class ConsoleGroupIT {
 
     @Test
     void shouldCommitWhatWasShownWhenInterrupted() {
-        produce("interrupted", "a:1\na:2\na:3\n");
         for (String signal : List.of("INT", "TERM")) {
-            RunningProcess consumer = consumer("--topic", "interrupted", "--group", "i-" + signal, "--from-beginning");
-            consumer.awaitLine("3", LIMIT);
+            String topic = "interrupted-" + signal;
+            produce(topic, 0, "1", "2", "3");
+            RunningProcess consumer = consumer("--topic", topic, "--group", signal, "--from-beginning");
+            Await.until("it prints all records", LIMIT, () -> consumer.out().contains("3"), consumer::transcript);
+
             consumer.signal(signal);
+
             assertEquals(signal.equals("INT") ? SIGINT_EXIT : SIGTERM_EXIT, consumer.awaitExit(LIMIT));
             assertEquals(List.of("Processed a total of 3 messages"), consumer.err());
-            RunningProcess next =
-                    ran("--topic", "interrupted", "--group", "i-" + signal, "--from-beginning", "--timeout-ms", "1500");
-            assertEquals(List.of(), next.out(), next.transcript());
+            produce(topic, 0, "4");
+            RunningProcess next = ran("--topic", topic, "--group", signal, "--from-beginning", "--max-messages", "1");
+            assertEquals(List.of("4"), next.out(), next.transcript());
         }
     }
 
     @Test
     void shouldShareTheWorkAndTakeOverFromWhoIsGone() {
         create("pair", 2);
-        RunningProcess one = member("pair");
-        awaitOwned("pair", one, Set.of("0", "1"));
-        RunningProcess two = member("pair");
-        Await.until(
-                "each reads one partition",
-                LIMIT,
-                () -> {
-                    Set<String> first = ownedNow("pair", one);
-                    Set<String> second = ownedNow("pair", two);
-                    return first.size() == 1 && second.size() == 1 && !first.equals(second);
-                },
-                () -> one.transcript() + two.transcript());
+        RunningProcess one = member("pair", SHORT_SESSION);
+        awaitShared("pair", one);
+
+        RunningProcess two = member("pair", LONG_SESSION);
+        awaitShared("pair", one, two);
+
         one.killHard();
-        awaitOwned("pair", two, Set.of("0", "1"));
-        RunningProcess three = member("pair");
-        Await.until(
-                "the new member reads one partition",
-                LIMIT,
-                () -> ownedNow("pair", three).size() == 1,
-                () -> two.transcript() + three.transcript());
+        awaitShared("pair", two);
+
+        RunningProcess three = member("pair", LONG_SESSION);
+        awaitShared("pair", two, three);
+
         assertEquals(SIGTERM_EXIT, two.terminate(), two.transcript());
-        // The member has left the group, so the rebalance does not wait for a session timeout.
-        long beganNs = System.nanoTime();
-        awaitOwned("pair", three, Set.of("0", "1"));
-        assertTrue(System.nanoTime() - beganNs < Duration.ofSeconds(20).toNanos());
+        awaitShared("pair", three);
         three.terminate();
     }
 
-    private static void awaitOwned(String topic, RunningProcess consumer, Set<String> partitions) {
-        Await.until(
-                "the consumer reads " + partitions,
-                LIMIT,
-                () -> ownedNow(topic, consumer).equals(partitions),
-                consumer::transcript);
+    /** Writes a new value to both partitions, again and again, until the members print equal shares of it. */
+    private static void awaitShared(String topic, RunningProcess... members) {
+        Await.until(members.length + " members share the partitions", LIMIT, () -> {
+            String value = "round-" + round++;
+            produce(topic, 0, value);
+            produce(topic, 1, value);
+            Await.until(value + " is printed twice", LIMIT, () -> printed(value, members) >= 2);
+            return Stream.of(members).allMatch(member -> printed(value, member) == 2 / members.length);
+        });
     }
 
-    private static int round;
-
-    /** Writes a unique value to each partition and returns the partitions from which the consumer prints it. */
-    private static Set<String> ownedNow(String topic, RunningProcess consumer) {
-        String mark = "round-" + round++;
-        // Kafka's key hash spreads these keys over both partitions.
-        produce(topic, "a:" + mark + "\nb:" + mark + "\nc:" + mark + "\nd:" + mark + "\n");
-        Set<String> shown = new TreeSet<>();
-        long deadline = System.nanoTime() + Duration.ofSeconds(2).toNanos();
-        Await.until("a moment passed", LIMIT, () -> {
-            for (String line : consumer.out()) {
-                if (line.endsWith(mark)) {
-                    shown.add(line.substring("Partition:".length(), "Partition:".length() + 1));
-                }
-            }
-            return shown.size() == 2 || System.nanoTime() > deadline;
-        });
-        return shown;
+    private static long printed(String value, RunningProcess... members) {
+        return Stream.of(members)
+                .flatMap(member -> member.out().stream())
+                .filter(value::equals)
+                .count();
     }
 
     @Test
     void shouldReadAllTopicsThatMatch() {
-        produce("match-1", "a:one\n");
-        produce("match-2", "a:two\n");
-        produce("other", "a:three\n");
+        produce("match-1", 0, "one");
+        produce("match-2", 0, "two");
+        produce("other", 0, "three");
         RunningProcess consumed =
                 ran("--include", "match-.*|nothing", "--group", "m", "--from-beginning", "--max-messages", "2");
         assertEquals(Set.of("one", "two"), Set.copyOf(consumed.out()));
@@ -199,28 +189,21 @@ class ConsoleGroupIT {
 
     @Test
     void shouldShowWhatTheCoordinatorWrote() {
-        produce("watched", "a:1\na:2\n");
+        produce("watched", 0, "1", "2");
         ran("--topic", "watched", "--group", "watcher", "--from-beginning", "--max-messages", "2");
-        RunningProcess offsets = ran(
-                "--topic",
-                "__consumer_offsets",
-                "--from-beginning",
-                "--timeout-ms",
-                "2000",
-                "--formatter",
-                "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter");
-        assertTrue(offsets.said("[watcher,watched,0]::OffsetAndMetadata(offset=2, leaderEpoch="), offsets.transcript());
-        RunningProcess groups = ran(
-                "--topic",
-                "__consumer_offsets",
-                "--from-beginning",
-                "--timeout-ms",
-                "2000",
-                "--formatter",
-                "org.apache.kafka.tools.consumer.GroupMetadataMessageFormatter");
-        assertTrue(
-                groups.said("{\"key\":{\"version\":2,\"data\":{\"group\":\"watcher\"}},\"value\":{\"version\":3,"
-                        + "\"data\":{\"protocolType\":\"consumer\",\"generation\":1,\"protocol\":\"range\""),
-                groups.transcript());
+        awaitFormatted(
+                "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter",
+                "[watcher,watched,0]::OffsetAndMetadata(offset=2, leaderEpoch=");
+        awaitFormatted(
+                "org.apache.kafka.tools.consumer.GroupMetadataMessageFormatter",
+                "{\"key\":{\"version\":2,\"data\":{\"group\":\"watcher\"}},\"value\":{\"version\":3,"
+                        + "\"data\":{\"protocolType\":\"consumer\",\"generation\":1,\"protocol\":\"range\"");
+    }
+
+    private static void awaitFormatted(String formatter, String text) {
+        RunningProcess reader = consumer("--topic", "__consumer_offsets", "--from-beginning", "--formatter", formatter);
+        reader.awaitLine(text, LIMIT);
+        assertEquals(SIGTERM_EXIT, reader.terminate(), reader::transcript);
+        assertFalse(reader.said("\tat "), reader::transcript);
     }
 }
