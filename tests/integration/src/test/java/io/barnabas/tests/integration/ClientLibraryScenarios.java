@@ -224,6 +224,9 @@ abstract class ClientLibraryScenarios extends TransactionScenarios {
     void shouldSayWhatIsWrongWithARecord() {
         String topic = newTopic(1, Map.of("max.message.bytes", "1000"));
         try (Producer<String, String> producer = producer(Map.of("max.block.ms", "700"))) {
+            // A slow machine needs longer than that for the first metadata.
+            Await.until("the topic is known", LIMIT, () -> !producer.partitionsFor(topic)
+                    .isEmpty());
             List<Exception> failures = new ArrayList<>();
             Callback callback = (metadata, failure) -> failures.add(failure);
             ApiException tooLarge = assertThrows(

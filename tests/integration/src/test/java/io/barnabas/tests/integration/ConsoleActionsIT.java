@@ -158,7 +158,8 @@ class ConsoleActionsIT {
         assertEquals(3, lines.size());
         assertTrue(
                 lines.get(2).contains("\"valueBase64\":\"" + Base64.getEncoder().encodeToString(value) + "\""));
-        assertTrue(send("alice", "/messages?topic=orders&tail=1&after=1-1", null)
+        Await.until("the tail shows the message", LIMIT, () -> send(
+                        "alice", "/messages?topic=orders&tail=1&after=1-1", null)
                 .body()
                 .contains("confidential"));
         assertEquals(405, send("alice", "/actions/produce?topic=orders", null).statusCode());
@@ -216,14 +217,14 @@ class ConsoleActionsIT {
         assertDone(
                 act(AclOperation.DELETE, ResourceType.GROUP, "billing", "/actions/delete-group?group=billing", null));
 
-        assertEquals(
-                List.of(),
-                List.copyOf(ClusterAdmin.get(admin.admin().listConsumerGroups().all())));
+        Await.until("the group is gone", LIMIT, () -> ClusterAdmin.get(
+                        admin.admin().listConsumerGroups().all())
+                .isEmpty());
     }
 
     private void extendEmptyAndDelete() throws Exception {
         assertDone(act(AclOperation.DELETE, "/actions/empty-topic?topic=orders", null));
-        assertEquals(offset(OffsetSpec.latest()), offset(OffsetSpec.earliest()));
+        Await.until("the topic is empty", LIMIT, () -> offset(OffsetSpec.latest()) == offset(OffsetSpec.earliest()));
 
         assertDone(act(AclOperation.ALTER, "/actions/partitions?topic=orders&partitions=3", null));
         Await.until(

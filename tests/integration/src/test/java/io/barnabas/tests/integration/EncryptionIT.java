@@ -278,6 +278,7 @@ class EncryptionIT {
                 "Broker 2 is absent",
                 "Keep the old master key");
         cluster.start(2, BARNABAS);
+        admin.awaitBrokers(1, 2);
         expect(0, encryption("--rotate"), "No broker needs an older master key");
         Files.writeString(cluster.keyFile, Files.readString(cluster.keyFile).replace(oldKeys, ""));
 
@@ -362,6 +363,7 @@ class EncryptionIT {
         assertHiddenAndServed("spread");
 
         cluster.broker(3).terminate();
+        admin.awaitBrokers(1, 2);
     }
 
     @Test

@@ -86,7 +86,8 @@ class ErasureIT {
         createTopicsWithHiddenCopies(person);
         Map<String, List<Entry>> consumed = new HashMap<>();
         try (KafkaProducer<String, String> idempotent = records.producer(Map.of("compression.type", "lz4"));
-                KafkaProducer<String, String> transactional = records.producer(Map.of("transactional.id", "shop"));
+                KafkaProducer<String, String> transactional =
+                        records.producer(Map.of("transactional.id", "shop", "transaction.timeout.ms", "600000"));
                 KafkaConsumer<String, String> consumer = committedConsumer()) {
             transactional.initTransactions();
             transactional.beginTransaction();
@@ -189,6 +190,7 @@ class ErasureIT {
             records.forget(topic, entry -> entry.key().equals(person));
         }
         cluster.broker(2).terminate();
+        admin.awaitBrokers(1);
         cluster.set(new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1"), "kafka.request.logger", "DEBUG");
 
         // When
@@ -201,7 +203,7 @@ class ErasureIT {
         assertFalse(Marks.filesWith(cluster.broker(2), person).isEmpty());
         expect(2, erase("--status"), id, "1 open");
         List<String> secrets = secretsOf(id);
-        assertTrue(cluster.broker(1).process().said("ERASE_RECORDS"), "the request is logged");
+        cluster.broker(1).process().awaitLine("ERASE_RECORDS", LIMIT);
 
         // When: the person has a later record, and a consumer waits for the broker
         records.write("shared", "none", 1, n -> person);
@@ -227,6 +229,7 @@ class ErasureIT {
         records.write("returning", "none", 100, withOthers(person));
         records.forget("returning", entry -> entry.key().equals(person));
         cluster.broker(2).terminate();
+        admin.awaitBrokers(1);
         moveTo("returning", 1);
         expect(0, erase("--topic returning --key " + person + " --execute"), "Receipts: 1 of 1");
 

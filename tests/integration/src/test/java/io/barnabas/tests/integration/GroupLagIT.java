@@ -1,7 +1,6 @@
 package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
@@ -87,8 +86,7 @@ class GroupLagIT {
                     LIMIT,
                     () -> page("/topic?name=orders").contains(" billing 7 5 days 0 Empty "),
                     cluster::state);
-            String apache = page("/settings?broker=2");
-            assertTrue(apache.contains(" broker.id 2 the file of this broker "), apache);
+            assertShows("/settings?broker=2", " broker.id 2 the file of this broker ");
         }
     }
 

@@ -290,6 +290,8 @@ class GroupsIT {
                         .toList();
                 assertEquals(List.of(15), errors);
             }
+            cluster.broker().awaitLine("offsets.topic.replication.factor", LIMIT);
+            cluster.broker().terminate();
             assertEquals(
                     1,
                     cluster.broker().out().stream()
