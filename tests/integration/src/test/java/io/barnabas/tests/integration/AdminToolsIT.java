@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the tools for offsets, records, settings, log directories, API versions and log dumps. */
 class AdminToolsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final int EVENTS = 40;
 
@@ -97,7 +97,7 @@ class AdminToolsIT {
 
         RunningProcess asked = cluster.tool("kafka-delete-records.sh", "--offset-json-file", file.toString());
 
-        assertEquals(0, asked.awaitExit(Duration.ofSeconds(10)), asked.transcript());
+        assertEquals(0, asked.awaitExit(LIMIT), asked.transcript());
         assertTrue(
                 asked.out()
                         .get(2)
@@ -180,7 +180,7 @@ class AdminToolsIT {
                                 + " abc for configuration retention.ms: Not a number of type LONG"),
                 wrong.transcript());
         RunningProcess nobody = cluster.tool("kafka-configs.sh", "--describe", "--broker", "7");
-        assertEquals(1, nobody.awaitExit(Duration.ofSeconds(10)), nobody.transcript());
+        assertEquals(1, nobody.awaitExit(LIMIT), nobody.transcript());
         assertTrue(nobody.said("there is no broker 7; those that run: 0"), nobody.transcript());
         RunningProcess missing = says(
                 cluster.tool("kafka-configs.sh", "--describe", "--topic", "ordres"),
@@ -299,7 +299,7 @@ class AdminToolsIT {
             List<String> arguments = new ArrayList<>(command.subList(1, command.size()));
             arguments.addAll(List.of("--bootstrap-server", nowhere));
             RunningProcess asked = Installation.run(work, command.get(0), arguments.toArray(String[]::new));
-            assertEquals(1, asked.awaitExit(Duration.ofSeconds(10)), asked.transcript());
+            assertEquals(1, asked.awaitExit(LIMIT), asked.transcript());
             assertTrue(asked.said("Nothing listens on " + nowhere), asked.transcript());
             assertFalse(asked.said("\tat "), asked.transcript());
         }

@@ -44,6 +44,9 @@ class ConsoleShareConsumerIT {
                 "offsets.topic.replication.factor=2",
                 "offsets.topic.num.partitions=1",
                 "share.coordinator.state.topic.num.partitions=1",
+                // No lock expires during a test, so a record comes again only if it was released.
+                "group.share.max.record.lock.duration.ms=600000",
+                "group.share.record.lock.duration.ms=600000",
                 "group.share.assignment.interval.ms=0");
         brokers.start(Product.BARNABAS);
         admin = new ClusterAdmin(brokers);
@@ -140,7 +143,7 @@ class ConsoleShareConsumerIT {
             assertEquals(1, shell.awaitExit(LIMIT), shell::transcript);
         }
 
-        assertEquals(List.of("Delivery:2,a"), printed("unprinted", "--max-messages 1 --timeout-ms 20000"));
+        assertEquals(List.of("Delivery:2,a"), printed("unprinted", "--max-messages 1"));
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that brokers of both products apply configuration changes without a restart (KIP-226). */
 class DynamicConfigIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;

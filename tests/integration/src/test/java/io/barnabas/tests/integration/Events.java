@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Numbered events, written and read with Apache's own Java client. */
 public final class Events {
-    private static final Duration READ_LIMIT = Duration.ofSeconds(30);
+    private static final Duration READ_LIMIT = Duration.ofMinutes(2);
 
     private Events() {}
 
@@ -33,7 +33,6 @@ public final class Events {
                         "compression.type", codec,
                         "acks", "all",
                         "linger.ms", "5",
-                        "delivery.timeout.ms", "30000",
                         "request.timeout.ms", "10000"),
                 new StringSerializer(),
                 new StringSerializer());

@@ -114,11 +114,11 @@ final class GroupConversation {
     private JoinGroupRequestData join(String group, String memberId, int version) {
         JoinGroupRequestData request = new JoinGroupRequestData()
                 .setGroupId(group)
-                .setSessionTimeoutMs(10_000)
+                .setSessionTimeoutMs(120_000)
                 .setMemberId(memberId)
                 .setProtocolType("consumer");
         request.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(subscription()));
-        return version >= 1 ? request.setRebalanceTimeoutMs(10_000) : request;
+        return version >= 1 ? request.setRebalanceTimeoutMs(120_000) : request;
     }
 
     /** A consumer's subscription to the topic (ConsumerProtocolSubscription 0). */

@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A group member that runs Apache's Java consumer on its own thread. It polls, records the values, and commits. */
 final class GroupMember implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final KafkaConsumer<String, String> consumer;
     private final Thread thread;
@@ -32,7 +32,6 @@ final class GroupMember implements AutoCloseable {
                 "group.id", group,
                 "auto.offset.reset", "earliest",
                 "enable.auto.commit", "false",
-                "session.timeout.ms", "6000",
                 "heartbeat.interval.ms", "300"));
         all.putAll(settings);
         this.seen = seen;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * records in {@code __consumer_offsets} must be equal too.
  */
 class GroupProtocolIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int PARTITIONS = 5;
     private static final String[] SETTINGS = {
         "offsets.topic.num.partitions=" + PARTITIONS,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests kafka-consumer-groups.sh with groups whose members are Apache's consumers. */
 class GroupToolIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Pattern MEMBER_ID = Pattern.compile("-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Pattern BLANKS = Pattern.compile(" +");
 
@@ -119,7 +119,10 @@ class GroupToolIT {
     }
 
     private static RunningProcess groups(String... arguments) {
-        return cluster.tool("kafka-consumer-groups.sh", arguments);
+        // The default of five seconds is too short for a busy machine.
+        List<String> all = new ArrayList<>(List.of("--timeout", "60000"));
+        all.addAll(List.of(arguments));
+        return cluster.tool("kafka-consumer-groups.sh", all.toArray(String[]::new));
     }
 
     private static void topic(String name, int partitions, int events) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Without verification, it blocks read_committed consumers until an operator aborts the hanging transaction.
  */
 class HangingTransactionsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final long AN_HOUR_MS = 3_600_000;

@@ -103,6 +103,9 @@ class HelpExamplesIT {
         for (String script : List.of("kafka-avro-console-producer.sh", "kafka-avro-console-consumer.sh")) {
             REPLACEMENTS.put(script, script + " --property schema.registry.url=" + registry);
         }
+        // These commands give up after a few seconds, which is too soon for a busy machine.
+        REPLACEMENTS.put("kafka-consumer-groups.sh", "kafka-consumer-groups.sh --timeout 60000");
+        REPLACEMENTS.put("kafka-doctor.sh", "kafka-doctor.sh --timeout-ms 60000");
         createData();
         RunningProcess users = cluster.toolWithInput(
                 "{\"name\":\"bob\"}\n",

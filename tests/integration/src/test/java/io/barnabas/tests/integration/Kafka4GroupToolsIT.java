@@ -276,7 +276,9 @@ class Kafka4GroupToolsIT {
     }
 
     private RunningProcess run(String command) {
-        String[] words = command.split(" ");
+        // The default of five seconds is too short for a busy machine.
+        String[] words = command.replaceFirst("^consumer-groups", "$0 --timeout 60000")
+                .split(" ");
         return cluster.tool("kafka-" + words[0] + ".sh", Arrays.copyOfRange(words, 1, words.length));
     }
 

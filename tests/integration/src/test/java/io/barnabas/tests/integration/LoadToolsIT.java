@@ -75,7 +75,8 @@ class LoadToolsIT {
         assertEquals(0, produced.awaitExit(LIMIT), produced.transcript());
         assertTrue(PRODUCER_TOTAL.matcher(lastOf(produced.out())).matches(), produced.transcript());
 
-        RunningProcess consumed = cluster.tool("kafka-consumer-perf-test.sh", "--topic", "perf", "--messages", "20000");
+        RunningProcess consumed = cluster.tool(
+                "kafka-consumer-perf-test.sh", "--topic", "perf", "--messages", "20000", "--timeout", "60000");
         assertEquals(0, consumed.awaitExit(LIMIT), consumed.transcript());
         assertEquals(CONSUMER_HEADER, consumed.out().get(0), consumed.transcript());
         assertEquals("20000", CONSUMER_TOTAL.matcher(consumed.out().get(1)).replaceAll("$1"), consumed.transcript());
@@ -92,11 +93,11 @@ class LoadToolsIT {
                 "--messages",
                 "11",
                 "--timeout",
-                "1500",
+                "12000",
                 "--hide-header");
         assertEquals(0, consumed.awaitExit(LIMIT), consumed.transcript());
         assertEquals(
-                "WARNING: Exiting before consuming the expected number of messages: timeout (1500 ms) exceeded.",
+                "WARNING: Exiting before consuming the expected number of messages: timeout (12000 ms) exceeded.",
                 consumed.out().get(0));
         assertEquals("10", CONSUMER_TOTAL.matcher(consumed.out().get(1)).replaceAll("$1"), consumed.transcript());
     }

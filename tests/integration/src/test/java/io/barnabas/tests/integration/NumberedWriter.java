@@ -35,7 +35,7 @@ final class NumberedWriter implements AutoCloseable {
                         "linger.ms", "5",
                         "max.block.ms", "90000",
                         "buffer.memory", "268435456",
-                        "delivery.timeout.ms", "100000",
+                        "delivery.timeout.ms", "600000",
                         "request.timeout.ms", "5000"),
                 new StringSerializer(),
                 new StringSerializer());

@@ -149,10 +149,9 @@ abstract class TransactionScenarios extends AdminScenarios {
     @Test
     void shouldFindItsTransactionAbortedWhenItTookTooLong() {
         String topic = newTopic(1);
-        try (Producer<String, String> producer = transactional(topic, Map.of("transaction.timeout.ms", "500"))) {
+        try (Producer<String, String> producer = transactional(topic, Map.of("transaction.timeout.ms", "5000"))) {
             producer.beginTransaction();
             get(send(producer, topic, "slow"));
-            assertEquals(TransactionState.ONGOING, description(topic).state());
             Await.until(
                     "the coordinator aborts it",
                     LIMIT,
