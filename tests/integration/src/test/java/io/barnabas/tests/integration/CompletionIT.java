@@ -29,7 +29,11 @@ class CompletionIT {
         try (RunningProcess terminal = RunningProcess.start(
                 shell,
                 work,
-                Map.of("HOME", work.toString(), "TERM", "dumb", "PATH", bin + ":" + System.getenv("PATH")),
+                Map.of(
+                        "HOME", work.toString(),
+                        "TERM", "dumb",
+                        "SHELL", "/bin/sh",
+                        "PATH", bin + ":" + System.getenv("PATH")),
                 List.of("script", "-qec", shell, "/dev/null"))) {
             terminal.say("cd '" + work + "'; set -o emacs; source '" + bin.resolve("completion.sh") + "'\n");
 

@@ -136,10 +136,11 @@ class ConsoleShareConsumerIT {
         send("unprinted", 0, "a");
 
         // The pipe has no reader by the time the JVM has started.
-        String line =
-                Installation.HOME.resolve("bin/" + SCRIPT) + " " + commandLine("unprinted", "--max-messages 1 | true");
-        try (RunningProcess shell =
-                RunningProcess.start("closed-pipe", work, Map.of(), List.of("bash", "-o", "pipefail", "-c", line))) {
+        String script = Installation.HOME.resolve("bin/" + SCRIPT).toString();
+        String line = "\"$0\" " + commandLine("unprinted", "--max-messages 1 | true");
+
+        try (RunningProcess shell = RunningProcess.start(
+                "closed-pipe", work, Map.of(), List.of("bash", "-o", "pipefail", "-c", line, script))) {
             assertEquals(1, shell.awaitExit(LIMIT), shell::transcript);
         }
 
