@@ -43,7 +43,7 @@ class LogCleanerIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seeds.of("cleaner.seed");
     private final Random random = new Random(seed);
     /** The latest value of every key that is not deleted. */
     private final Map<String, String> expected = new TreeMap<>();
@@ -53,7 +53,6 @@ class LogCleanerIT {
 
     @Test
     void shouldKeepTheNewestValueOfEveryKey() throws Exception {
-        System.out.println("LogCleanerIT: seed " + seed);
         try (LocalCluster cluster = new LocalCluster(work)) {
             cluster.startZooKeeper();
             cluster.startBroker(settings("60000"));
@@ -234,11 +233,9 @@ class LogCleanerIT {
     }
 
     /** Waits briefly for a cleaning, so that the kill interrupts it. Returns anyway if the cleaner stays idle. */
-    private static void awaitCleaning(LocalCluster cluster) throws IOException {
+    private static void awaitCleaning(LocalCluster cluster) {
         long limit = System.nanoTime() + 4_000_000_000L;
-        while (!isCleaning(cluster) && System.nanoTime() < limit) {
-            Thread.onSpinWait();
-        }
+        Await.until("the cleaner works or is idle", LIMIT, () -> isCleaning(cluster) || System.nanoTime() > limit);
     }
 
     private static boolean isCleaning(LocalCluster cluster) throws IOException {
