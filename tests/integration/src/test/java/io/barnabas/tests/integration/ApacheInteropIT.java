@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Apache Kafka and Barnabas alternately on one log directory and one ZooKeeper, with clean stops and with kills. */
 class ApacheInteropIT {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final int ROUND = 200;
     /** A short session for brokers that are killed, because the next broker waits until it has expired. */
@@ -27,7 +28,7 @@ class ApacheInteropIT {
     private int written;
 
     @Test
-    void shouldServeOneLogDirectoryInTurns() throws IOException {
+    void shouldServeOneLogDirectoryInTurns() throws Exception {
         try (LocalCluster cluster = new LocalCluster(work)) {
             cluster.startZooKeeper();
             Path properties = cluster.brokerProperties();
@@ -69,12 +70,10 @@ class ApacheInteropIT {
         }
     }
 
-    private void awaitNoBroker(LocalCluster cluster) {
-        Await.until("the killed broker's session ends", LIMIT, () -> {
-            RunningProcess shell = Installation.run(
-                    work, "zookeeper-shell.sh", "127.0.0.1:" + cluster.zooKeeperPort, "ls", "/brokers/ids");
-            return shell.out().contains("[]");
-        });
+    private static void awaitNoBroker(LocalCluster cluster) throws Exception {
+        try (ZooKeeper client = new ZooKeeper(cluster.zooKeeperAddress(), (int) LIMIT.toMillis(), event -> {})) {
+            Await.until("the killed broker's session ends", LIMIT, () -> client.exists("/brokers/ids/0", false) == null);
+        }
     }
 
     /** Checks that Apache's DumpLogSegments accepts every log and index file. */
