@@ -2,6 +2,7 @@ package io.barnabas.tools.load;
 
 import java.io.PrintStream;
 import java.text.SimpleDateFormat;
+import java.util.Locale;
 
 /** Counts the consumed records and prints comma-separated lines: one per interval, or one total. */
 final class ConsumptionStats {
@@ -74,6 +75,7 @@ final class ConsumptionStats {
         double mb = (bytes - bytesBefore) / BYTES_PER_MB;
         long count = messages - messagesBefore;
         out.printf(
+                Locale.ROOT,
                 "%s, %d, %.4f, %.4f, %d, %.4f, %d, %d, %.4f, %.4f%n",
                 dateFormat.format(nowMs),
                 0,
@@ -98,6 +100,7 @@ final class ConsumptionStats {
         double fetchSeconds = fetchMs / MS_PER_SECOND;
         double mb = bytes / BYTES_PER_MB;
         out.printf(
+                Locale.ROOT,
                 "%s, %s, %.4f, %.4f, %d, %.4f, %d, %d, %.4f, %.4f%n",
                 dateFormat.format(startMs),
                 dateFormat.format(endMs),

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
@@ -186,9 +187,10 @@ public final class EndToEndLatency extends Tool {
         for (long latency : latencies) {
             sumMs += latency / NANOS_PER_MS;
         }
-        out.printf("Avg latency: %.4f ms%n", sumMs / latencies.length);
+        out.printf(Locale.ROOT, "Avg latency: %.4f ms%n", sumMs / latencies.length);
         Arrays.sort(latencies);
         out.printf(
+                Locale.ROOT,
                 "Percentiles: 50th = %d, 99th = %d, 99.9th = %d%n",
                 percentileMs(latencies, 0.5), percentileMs(latencies, 0.99), percentileMs(latencies, 0.999));
     }

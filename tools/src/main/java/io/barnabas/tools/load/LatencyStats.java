@@ -2,6 +2,7 @@ package io.barnabas.tools.load;
 
 import java.io.PrintStream;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * Counts the sent records and their latencies, in windows of a few seconds and in total. Thread-safe: acknowledgements
@@ -88,6 +89,7 @@ final class LatencyStats {
     private void printWindow(long nowMs) {
         long elapsedMs = nowMs - windowStartMs;
         out.printf(
+                Locale.ROOT,
                 "%d records sent, %.1f records/sec (%.2f MB/sec), %.1f ms avg latency, %.1f ms max latency.%n",
                 window.records,
                 window.recordsPerSecond(elapsedMs),
@@ -103,6 +105,7 @@ final class LatencyStats {
         long elapsedMs = nowMs - startMs;
         Arrays.sort(samples, 0, sampled);
         out.printf(
+                Locale.ROOT,
                 "%d records sent, %f records/sec (%.2f MB/sec), %.2f ms avg latency, %.2f ms max latency,"
                         + " %d ms 50th, %d ms 95th, %d ms 99th, %d ms 99.9th.%n",
                 total.records,

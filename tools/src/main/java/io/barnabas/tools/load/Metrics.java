@@ -1,6 +1,7 @@
 package io.barnabas.tools.load;
 
 import java.io.PrintStream;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -29,7 +30,7 @@ final class Metrics {
         }
         out.printf("%n%-" + width + "s   %s%n", "Metric Name", "Value");
         for (Map.Entry<String, Double> each : values.entrySet()) {
-            out.printf("%-" + width + "s : %.3f%n", each.getKey(), each.getValue());
+            out.printf(Locale.ROOT, "%-" + width + "s : %.3f%n", each.getKey(), each.getValue());
         }
     }
 }
