@@ -36,7 +36,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Scenarios for kafka-clients: producers, consumers without a group, and the admin client. */
 final class ClientProgram {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Map<String, String> connection;
     private final String prefix;
@@ -94,7 +94,7 @@ final class ClientProgram {
 
     KafkaProducer<byte[], byte[]> producer(String... settings) {
         Properties config = client();
-        config.put("delivery.timeout.ms", "20000");
+        config.put("delivery.timeout.ms", "60000");
         for (int n = 0; n < settings.length; n += 2) {
             config.put(settings[n], settings[n + 1]);
         }

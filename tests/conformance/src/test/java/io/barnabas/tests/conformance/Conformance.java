@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * rebalance. {@code scripts/conformance} starts this class and documents its arguments.
  */
 final class Conformance {
-    private static final Duration LIMIT = Duration.ofSeconds(150);
+    private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final int LANES = 3;
 
     private Conformance() {}

@@ -182,7 +182,13 @@ class ExamplesIT {
         try (RunningProcess copy = Example.java("OrderCopy", work).start(work, server.bootstrap())) {
             copy.awaitLine("RecordTooLargeException", LIMIT);
             limitBatches("orders-copy", 1_000_000);
-            Await.until("all are copied", LIMIT, () -> committed("order-copy").equals(ends(orders)), copy::transcript);
+            // The markers of a transaction reach its partitions in any order.
+            Await.until(
+                    "all are copied",
+                    LIMIT,
+                    () -> committed("order-copy").equals(ends(orders))
+                            && events("orders-copy").size() >= orders.size(),
+                    copy::transcript);
         }
 
         // Then
@@ -263,7 +269,7 @@ class ExamplesIT {
     }
 
     private static Example installed(Optional<Example> example) {
-        assumeTrue(example.isPresent(), "it could not be installed");
+        assumeTrue(example.isPresent(), "its language or its client library could not be found or installed");
         return example.orElseThrow();
     }
 

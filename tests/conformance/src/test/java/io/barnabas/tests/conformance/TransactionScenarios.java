@@ -47,6 +47,8 @@ final class TransactionScenarios {
             move(producer, records.subList(20, RECORDS), target);
             producer.commitTransaction();
         }
+        // A commit returns before its markers are written. A new producer with the same id waits for them.
+        transactional(source).close();
         check(target);
         expect(
                 RECORDS + 20,
