@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -79,6 +80,7 @@ class ConsumerGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldKeepOneOwnerAndAllCommitsWhileMembersAndBrokersAreKilled() {
         // Given
         List<Client> clients = List.of(JAVA, Client.librdkafka("consumer"), Client.franzGo("consumer"));
@@ -230,6 +232,7 @@ class ConsumerGroupsIT {
 
     /** franz-go is left out because it goes on without an error. */
     @Test
+    @Tag("thorough")
     @Order(Integer.MAX_VALUE)
     void shouldReportAnErrorWhenTheFeatureIsOff() {
         cluster.assertReportedWhenOff(FEATURE, List.of(JAVA, Client.librdkafka("consumer")));

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -85,6 +86,7 @@ class ShareGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldFinishEveryRecordOnceWhileMembersAndBrokersAreKilled() {
         // Given
         List<Client> clients = clients();
@@ -253,6 +255,7 @@ class ShareGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     @Order(Integer.MAX_VALUE)
     void shouldReportAnErrorWhenTheFeatureIsOff() {
         cluster.assertReportedWhenOff(FEATURE, clients());
