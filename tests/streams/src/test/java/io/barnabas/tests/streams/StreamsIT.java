@@ -8,6 +8,7 @@ import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.ClusterLogs;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Product;
+import io.barnabas.tests.integration.Seeds;
 import io.barnabas.tests.integration.ZooKeeperEnsemble;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,8 +84,7 @@ class StreamsIT {
     }
 
     private void countWith(List<String> releases) {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seeds.of("streams.seed");
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster brokers = logs.of(new BrokerCluster(work, zooKeeper, 3))) {
             cluster = brokers;
