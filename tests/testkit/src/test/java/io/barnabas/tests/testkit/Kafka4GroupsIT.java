@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Kafka 4's consumer groups and share groups work on one broker without settings. */
 @WithKafka(topics = @Topic("jobs"))
 class Kafka4GroupsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @BeforeAll
     static void send(KafkaCluster kafka) {

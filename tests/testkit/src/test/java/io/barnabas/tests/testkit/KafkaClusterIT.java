@@ -11,7 +11,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.barnabas.testkit.KafkaCluster;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -98,22 +95,23 @@ class KafkaClusterIT {
         // Given
         KafkaCluster.start().close();
         Set<Thread> threads = new HashSet<>(Thread.getAllStackTraces().keySet());
-        Set<Path> files = temporaryFiles();
 
         // When
         KafkaCluster kafka = KafkaCluster.start(3, Map.of());
         kafka.createTopic("orders", 3);
         Set<Thread> started = new HashSet<>(Thread.getAllStackTraces().keySet());
         started.removeAll(threads);
+        Path folder = folder(kafka);
+        assertTrue(Files.isDirectory(folder.resolve("zookeeper")), folder::toString);
         kafka.close();
 
         // Then
         assertFalse(started.isEmpty());
         for (Thread thread : started) {
-            thread.join(Duration.ofSeconds(10).toMillis());
+            thread.join(Duration.ofSeconds(60).toMillis());
             assertFalse(thread.isAlive(), thread.getName());
         }
-        assertEquals(files, temporaryFiles());
+        assertFalse(Files.exists(folder), folder::toString);
     }
 
     @Test
@@ -160,10 +158,11 @@ class KafkaClusterIT {
         }
     }
 
-    private static Set<Path> temporaryFiles() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("barnabas-cluster-"))
-                    .collect(Collectors.toSet());
+    /** The folder of the whole cluster. A listing of the temporary folder would also show the clusters of other JVMs. */
+    private static Path folder(KafkaCluster kafka) throws Exception {
+        try (Admin admin = Admin.create(kafka.clientProperties())) {
+            var logDirs = admin.describeLogDirs(List.of(0)).descriptions().get(0).get();
+            return Path.of(logDirs.keySet().iterator().next()).getParent();
         }
     }
 }

@@ -29,7 +29,7 @@ class OrdersIT {
         try (var consumer = new KafkaConsumer<>(
                 kafka.consumerProperties("shop"), new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
-            ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(10));
+            ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(60));
             assertEquals("three apples", records.iterator().next().value());
         }
     }

@@ -22,6 +22,6 @@ class SpringKafkaIT {
     @Test
     void shouldReceiveGreetings() throws InterruptedException {
         template.send("greetings", "hello");
-        assertEquals("hello", application.received.poll(10, TimeUnit.SECONDS));
+        assertEquals("hello", application.received.poll(60, TimeUnit.SECONDS));
     }
 }

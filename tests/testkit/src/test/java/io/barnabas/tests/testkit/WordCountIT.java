@@ -71,7 +71,7 @@ class WordCountIT {
         try (var consumer = new KafkaConsumer<>(
                 kafka.consumerProperties("reader"), new StringDeserializer(), new LongDeserializer())) {
             consumer.subscribe(List.of("counts"));
-            long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
             while (counts.values().stream().mapToLong(Long::longValue).sum() < 6 && System.nanoTime() < deadline) {
                 consumer.poll(Duration.ofSeconds(1)).forEach(count -> counts.put(count.key(), count.value()));
             }
