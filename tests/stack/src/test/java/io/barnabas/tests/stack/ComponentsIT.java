@@ -32,7 +32,6 @@ class ComponentsIT {
             "ln",
             "mkdir",
             "mv",
-            "ps",
             "readlink",
             "rm",
             "sed",

@@ -9,7 +9,6 @@ import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,8 +94,7 @@ class StackIT {
     }
 
     private static boolean ignoresInterrupt(long pid) throws IOException {
-        Process ps = new ProcessBuilder("ps", "-o", "ignored=", "-p", "" + pid).start();
-        String mask = new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+        String mask = Files.readString(Path.of("/proc/" + pid + "/status")).replaceAll("(?s).*SigIgn:\\s*(\\w+).*", "$1");
         return (Long.parseUnsignedLong(mask, 16) & 1 << SIGINT - 1) != 0;
     }
 
