@@ -12,7 +12,8 @@ wait_seconds=60
 say() { printf '\n==> %s\n' "$*"; }
 die() { printf '\nquickstart: %s\n' "$*" >&2; exit 1; }
 
-answers() { timeout 10 "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
+# answers BROKER SECONDS
+answers() { timeout "$2" "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
 
 # runs PATTERN: whether a server from this tree is running. Without ps, only the time limit ends a wait.
 runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
@@ -70,14 +71,14 @@ else
 fi
 
 say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
-if listens "$broker_host" "$broker_port" && answers "$broker"; then
+if listens "$broker_host" "$broker_port" && answers "$broker" 10; then
   echo "    already running"
 elif listens "$broker_host" "$broker_port"; then
   die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
 else
   "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
   wait_until "the broker" ' kafka\.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
-  answers "$broker" || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
+  answers "$broker" $wait_seconds || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
 fi
 
 say "Topic '$topic'"
@@ -91,10 +92,13 @@ for n in 1 2 3 4 5; do echo "customer-$n:order $n of $run"; done \
       --property parse.key=true --property key.separator=: || die "the events could not be written."
 
 say "Reading '$topic' from its beginning"
-# With the number of events, the consumer ends at once. It waits for its time-out only if old events were deleted.
-written=$("$bin_dir/kafka-get-offsets.sh" --bootstrap-server "$broker" --topic "$topic" | awk -F: '{ sum += $3 } END { print sum + 0 }')
+sum_of_offsets() {
+  "$bin_dir/kafka-get-offsets.sh" --bootstrap-server "$broker" --topic "$topic" --time "$1" | awk -F: '{ sum += $3 } END { print sum + 0 }'
+}
+# With the number of events, the consumer ends at once. Old events may have been deleted.
+written=$(($(sum_of_offsets latest) - $(sum_of_offsets earliest)))
 events=$("$bin_dir/kafka-console-consumer.sh" --bootstrap-server "$broker" --topic "$topic" --from-beginning \
-  --property print.key=true --max-messages "$written" --timeout-ms 3000 2> "$LOG_DIR/quickstart-consumer.err")
+  --property print.key=true --max-messages "$written" --timeout-ms $((wait_seconds * 1000)) 2> "$LOG_DIR/quickstart-consumer.err")
 found=$(grep -c " of $run\$" <<< "$events")
 grep " of $run\$" <<< "$events" | sed 's/^/    /'
 [ "$found" -eq 5 ] || die "expected the 5 events just written, found $found; see $LOG_DIR/quickstart-consumer.err."
