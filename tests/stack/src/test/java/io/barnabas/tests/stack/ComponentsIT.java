@@ -71,7 +71,7 @@ class ComponentsIT {
 
     /** Creates a fake {@code mvn}. Its last argument is {@code -DoutputDirectory=FOLDER}. */
     private void addMaven(String... lines) throws IOException {
-        String start = "for last; do :; done; new=${last#*=}; echo call >> " + work.resolve("calls");
+        String start = "for last; do :; done; new=${last#*=}; echo call >> calls";
         addCommand("mvn", start, String.join("\n", lines));
     }
 
@@ -114,12 +114,13 @@ class ComponentsIT {
     @Test
     void shouldLeaveNothingAfterAnInterruptionAndInstallAgain() throws IOException {
         // Given
-        addMaven("touch \"$new/half.jar\"", "[ -e go ] || { touch started; sleep 3; }");
+        addMaven("touch \"$new/half.jar\"", "touch started", "until [ -e go ]; do sleep 0.1; done");
         try (RunningProcess interrupted = install()) {
             Await.until("Maven runs", LIMIT, () -> Files.exists(work.resolve("started")), interrupted::transcript);
 
-            // When
-            interrupted.signal("TERM");
+            // When: the script handles the signal once Maven has ended
+            interrupted.requestEnd();
+            Files.createFile(work.resolve("go"));
 
             // Then
             assertEquals(1, interrupted.awaitExit(LIMIT));
@@ -127,7 +128,6 @@ class ComponentsIT {
         }
         assertEquals(List.of("demo"), names(components));
         assertEquals(List.of(), names(components.resolve("demo")));
-        Files.createFile(work.resolve("go"));
         try (RunningProcess again = install()) {
             assertEquals(0, again.awaitExit(LIMIT), again::transcript);
         }

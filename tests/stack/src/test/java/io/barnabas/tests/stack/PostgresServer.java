@@ -42,7 +42,7 @@ final class PostgresServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         String data = folder.resolve("data").toString();
-        RunningProcess init = start("initdb", "-D", data, "-U", "postgres", "-A", "trust", "-N");
+        RunningProcess init = start("initdb", "-D", data, "-U", "postgres", "-A", "trust", "-N", "--no-locale", "-EUTF8");
         if (init.awaitExit(LIMIT) != 0) {
             throw new AssertionError(init.transcript());
         }
@@ -105,7 +105,7 @@ final class PostgresServer implements AutoCloseable {
     /** Runs a statement; returns its rows with {@code |} between the columns. */
     List<String> query(String statement) {
         RunningProcess psql =
-                start("psql", "-h", "127.0.0.1", "-p", "" + port, "-U", "postgres", "-qAt", "-c", statement);
+                start("psql", "-h", "127.0.0.1", "-p", "" + port, "-U", "postgres", "-XqAt", "-c", statement);
         int code = psql.awaitExit(LIMIT);
         if (code != 0) {
             throw new IllegalStateException(psql.transcript());

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long MINUTE_MS = 60_000;
+    private static final String ZONE = "Asia/Kolkata";
 
     @TempDir
     Path work;
@@ -100,12 +101,8 @@ class SqlIT {
             produce(stack.bootstrap(), firstMinute.toEpochMilli());
 
             // When
-            RunningProcess query = Installation.start(
-                    work,
-                    Map.of("BARNABAS_NO_CDS", "true"),
-                    "kafka-sql.sh",
-                    "--bootstrap-server",
-                    stack.bootstrap(),
+            RunningProcess query = sql(
+                    stack,
                     "--max-rows",
                     "2",
                     "SELECT window_start, page, COUNT(*) FROM TABLE(TUMBLE(TABLE clicks, DESCRIPTOR(ts), INTERVAL '1' MINUTE))"
@@ -237,7 +234,7 @@ class SqlIT {
                         Stream.of("--bootstrap-server", stack.bootstrap(), "--schema-registry", stack.registry()),
                         Stream.of(arguments))
                 .toArray(String[]::new);
-        return Installation.start(work, Map.of("BARNABAS_NO_CDS", "true", "TZ", "Asia/Kolkata"), Help.SQL, all);
+        return Installation.start(work, Map.of("BARNABAS_NO_CDS", "true", "TZ", ZONE), Help.SQL, all);
     }
 
     private static KafkaProducer<byte[], byte[]> producer(LocalStack stack, Map<String, Object> more) {
@@ -274,7 +271,7 @@ class SqlIT {
 
     private static String row(Instant minute) {
         String start =
-                LocalDateTime.ofInstant(minute, ZoneId.systemDefault()).format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
+                LocalDateTime.ofInstant(minute, ZoneId.of(ZONE)).format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
         return "{\"window_start\":\"" + start + "\",\"page\":\"/home\",\"EXPR$2\":1}";
     }
 
