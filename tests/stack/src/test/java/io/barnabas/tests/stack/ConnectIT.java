@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connectors in the stack. All tests share one start of it. */
 class ConnectIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration INSTALLATION_LIMIT = Duration.ofMinutes(5);
 
     @TempDir
     static Path work;
@@ -32,9 +31,6 @@ class ConnectIT {
     @BeforeAll
     static void startAll() {
         stack = new LocalStack(work);
-        // Connect finds plugins when it starts.
-        RunningProcess tables = Installation.start(work, "install-component.sh", "tables");
-        assertEquals(0, tables.awaitExit(INSTALLATION_LIMIT), tables::transcript);
         RunningProcess started = stack.run("start");
         assertTrue(started.out().contains("connect is [UP]"), () -> started.transcript() + stack.logs());
     }
