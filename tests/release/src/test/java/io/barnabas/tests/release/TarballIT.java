@@ -6,11 +6,15 @@ import static io.barnabas.tests.release.Build.find;
 import static io.barnabas.tests.release.Build.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +158,53 @@ class TarballIT {
                         jar.getManifest().getMainAttributes().getValue("Automatic-Module-Name"));
             }
         }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldHaveTheSbomOfEachComponent() throws IOException {
+        assumeTrue(Files.exists(top.resolve("sbom.cdx.json")), "Maven makes no SBOM when it is offline");
+        for (Path component : files(top.resolve("config/components"), ".xml")) {
+            String name = component.getFileName().toString().replace(".xml", "");
+            String sbom = Files.readString(top.resolve("sbom/" + name + "/sbom.cdx.json"));
+            assertTrue(!find("pkg:maven/(?!io\\.barnabas)([^/]+)", sbom).isEmpty(), name + " lists no library");
+        }
+    }
+
+    @Test
+    void shouldRunTheQuickstart(@TempDir Path data) throws IOException {
+        // Given: other ports and folders than those of the user's quickstart
+        int zooKeeperPort = Ports.free();
+        set("zookeeper.properties", "clientPort=" + zooKeeperPort, "dataDir=" + data.resolve("zookeeper"));
+        set(
+                "server.properties",
+                "zookeeper.connect=localhost:" + zooKeeperPort,
+                "listeners=PLAINTEXT://localhost:" + Ports.free(),
+                "barnabas.http.listener=127.0.0.1:" + Ports.free(),
+                "log.dirs=" + data.resolve("kafka"));
+        try {
+            // When
+            String output = run(top, "env", "BARNABAS_NO_CDS=1", top.resolve("bin/quickstart.sh"));
+
+            // Then
+            assertTrue(output.contains("'orders' holds 5 events"), output);
+        } finally {
+            killServers();
+        }
+    }
+
+    private static void set(String file, String... lines) throws IOException {
+        Files.write(top.resolve("config").resolve(file), List.of(lines), StandardOpenOption.APPEND);
+    }
+
+    /** The stop scripts would also stop the user's servers. */
+    private static void killServers() {
+        List<ProcessHandle> servers = ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains("-Dbarnabas.home=" + top + " "))
+                .toList();
+        servers.forEach(ProcessHandle::destroyForcibly);
+        Await.until("the servers have ended", Duration.ofMinutes(1), () -> servers.stream()
+                .allMatch(server -> server.info().commandLine().isEmpty()));
     }
 
     @Test
