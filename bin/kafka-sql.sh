@@ -2,7 +2,8 @@
 # Runs SQL on topics: kafka-sql.sh "SELECT * FROM clicks". See --help.
 log=OFF
 for option in "$@"; do [ "$option" != --debug ] || log=INFO; done
-jvm=("-Dkafka.sql.log=$log")
+# Flink changes the case of names in the default locale. In Turkish, "EARLIEST" would not become "earliest".
+jvm=("-Dkafka.sql.log=$log" -Duser.language=en)
 if [ -t 1 ]; then
   jvm+=("-Dkafka.sql.screen=$(stty size < /dev/tty 2> /dev/null)")
   [ -t 0 ] && jvm+=(-Dkafka.sql.interactive)
