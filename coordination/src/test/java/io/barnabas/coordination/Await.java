@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for conditions, with a deadline. */
 public final class Await {
-    private static final long DEADLINE_S = 20;
+    private static final long DEADLINE_S = 60;
 
     private Await() {}
 

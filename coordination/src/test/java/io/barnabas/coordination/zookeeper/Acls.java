@@ -16,8 +16,8 @@ final class Acls {
     static CuratorFramework connect(ZooKeeperConfig config) {
         CuratorFramework client = CuratorFrameworkFactory.newClient(
                 config.connect(),
-                10_000,
-                10_000,
+                config.sessionTimeoutMs(),
+                config.connectionTimeoutMs(),
                 new RetryOneTime(100),
                 ClientSettings.of(config).client());
         client.start();

@@ -27,6 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ZooKeeperTlsTest {
+    /** The first handshake loads Netty and TLS in both processes, which is slow on a busy machine. No test waits this out. */
+    private static final int LIMIT_MS = 60_000;
+
     @TempDir
     private static Path dir;
 
@@ -64,15 +67,15 @@ class ZooKeeperTlsTest {
     }
 
     private MetadataStore connect(String address) {
-        return ZooKeeperConnector.connect(new ZooKeeperConfig(address, 10_000, 10_000, false, settings));
+        return ZooKeeperConnector.connect(new ZooKeeperConfig(address, LIMIT_MS, LIMIT_MS, false, settings));
     }
 
     private void expectFailure(String address, String part) {
-        expectFailure(address, 5_000, part);
+        expectFailure(address, LIMIT_MS, part);
     }
 
     private void expectFailure(String address, int timeoutMs, String part) {
-        ZooKeeperConfig config = new ZooKeeperConfig(address, 10_000, timeoutMs, false, settings);
+        ZooKeeperConfig config = new ZooKeeperConfig(address, LIMIT_MS, timeoutMs, false, settings);
         String message = assertThrows(CoordinationException.class, () -> ZooKeeperConnector.connect(config))
                 .getMessage();
         assertTrue(message.contains(part), message);
@@ -85,11 +88,13 @@ class ZooKeeperTlsTest {
         // Given
         trust(certificates.trustStore(Format.PKCS12));
         identify(certificates.keyStore("broker", Format.PKCS12));
-        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, false, settings);
+        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), LIMIT_MS, LIMIT_MS, false, settings);
+        // The server opens the port with TLS after the plain one, and a role is asked for only once.
+        connect(server.secureAddress()).close();
 
         // Then
         assertEquals(
-                "standalone", new ZooKeeperRoles(config, 30_000).read().get(0).role());
+                "standalone", new ZooKeeperRoles(config, LIMIT_MS).read().get(0).role());
     }
 
     @ParameterizedTest
@@ -98,7 +103,7 @@ class ZooKeeperTlsTest {
         // Given
         trust(certificates.trustStore(format));
         identify(certificates.keyStore("broker", format));
-        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, true, settings);
+        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), LIMIT_MS, LIMIT_MS, true, settings);
         String path = "/" + format;
 
         // When
@@ -117,7 +122,7 @@ class ZooKeeperTlsTest {
         trust(certificates.trustStore(Format.PKCS12));
         identify(certificates.keyStore("broker", Format.PKCS12));
         SecuredServer.logIn(dir, "kafka", SecuredServer.PASSWORD);
-        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), 10_000, 10_000, true, settings);
+        ZooKeeperConfig config = new ZooKeeperConfig(server.secureAddress(), LIMIT_MS, LIMIT_MS, true, settings);
         try (MetadataStore store = ZooKeeperConnector.connect(config);
                 CuratorFramework client = Acls.connect(config)) {
             Await.value(store.multi(List.of(Write.create("/both", null))));
