@@ -75,6 +75,8 @@ final class ExactlyOnceFaults {
         Member member = anyMember(anyStage());
         say("SIGSTOP of " + member.transactionalId());
         RunningProcess zombie = member.process();
+        // A process that initializes only after the pause would fence its successor.
+        zombie.awaitLine("initialized", LIMIT);
         zombie.signal("STOP");
         member.start();
         member.process().awaitLine("initialized", LIMIT);

@@ -188,8 +188,11 @@ public final class Pipeline implements AutoCloseable {
 
     /** Waits until the stage's group has committed the end of its input, and returns the offsets. */
     private Map<Integer, Long> awaitDrained(Stage stage) {
+        List<TopicPartition> input = TopicReader.partitions(List.of(stage.input()), PARTITIONS);
+        // The last offsets of the previous stage can be visible before its last records.
+        TransactionsAfterwards.awaitStable(admin, input, cluster);
         Map<Integer, Long> ends = new TreeMap<>();
-        read("read_committed", TopicReader.partitions(List.of(stage.input()), PARTITIONS))
+        read("read_committed", input)
                 .forEach((partition, records) ->
                         records.forEach(record -> ends.merge(partition.partition(), record.offset() + 1, Math::max)));
         Map<Integer, Long> offsets = new TreeMap<>();

@@ -25,17 +25,14 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Checks that neither coordinators nor partitions have an open transaction after all producers have stopped. */
 final class TransactionsAfterwards {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Set<TransactionState> OVER =
             Set.of(TransactionState.EMPTY, TransactionState.COMPLETE_COMMIT, TransactionState.COMPLETE_ABORT);
 
     private TransactionsAfterwards() {}
 
-    /** Waits until the last stable offset of every partition equals its end offset, and all transactions are complete. */
-    static void awaitNoneOpen(ClusterAdmin admin, Collection<String> topics, BrokerCluster cluster) {
-        List<TopicPartition> partitions = topics.stream()
-                .flatMap(topic -> admin.describe(topic).keySet().stream().map(i -> new TopicPartition(topic, i)))
-                .toList();
+    /** Waits until the last stable offset of every partition equals its end offset. */
+    static void awaitStable(ClusterAdmin admin, Collection<TopicPartition> partitions, BrokerCluster cluster) {
         Map<TopicPartition, Long> ends = new TreeMap<>(TopicReader.ORDER);
         Map<TopicPartition, Long> stable = new TreeMap<>(TopicReader.ORDER);
         Await.until(
@@ -47,23 +44,36 @@ final class TransactionsAfterwards {
                     return ends.equals(stable);
                 },
                 () -> "ends " + ends + "\nlast stable offsets " + stable + "\n" + cluster.state());
-        List<String> open = ClusterAdmin.get(
-                        admin.admin().describeProducers(partitions).all())
-                .entrySet()
-                .stream()
+    }
+
+    /** Waits until the partitions are stable, and all transactions are complete. */
+    static void awaitNoneOpen(ClusterAdmin admin, Collection<String> topics, BrokerCluster cluster) {
+        List<TopicPartition> partitions = topics.stream()
+                .flatMap(topic -> admin.describe(topic).keySet().stream().map(i -> new TopicPartition(topic, i)))
+                .toList();
+        awaitStable(admin, partitions, cluster);
+        // A coordinator completes a transaction only after the partitions have its markers.
+        Await.until(
+                "no transaction is open or unfinished",
+                LIMIT,
+                () -> open(admin, partitions).isEmpty() && unfinished(admin).isEmpty(),
+                () -> "open: " + open(admin, partitions) + "\nunfinished: " + unfinished(admin) + "\n"
+                        + cluster.state());
+    }
+
+    private static List<String> open(ClusterAdmin admin, List<TopicPartition> partitions) {
+        return ClusterAdmin.get(admin.admin().describeProducers(partitions).all()).entrySet().stream()
                 .flatMap(each -> each.getValue().activeProducers().stream()
                         .filter(producer ->
                                 producer.currentTransactionStartOffset().isPresent())
                         .map(producer -> each.getKey() + ": " + producer))
                 .toList();
-        List<TransactionListing> unfinished = ClusterAdmin.get(
-                        admin.admin().listTransactions().all())
-                .stream()
+    }
+
+    private static List<TransactionListing> unfinished(ClusterAdmin admin) {
+        return ClusterAdmin.get(admin.admin().listTransactions().all()).stream()
                 .filter(each -> !OVER.contains(each.state()))
                 .toList();
-        if (!open.isEmpty() || !unfinished.isEmpty()) {
-            throw new AssertionError("open: " + open + "\nunfinished: " + unfinished + "\n" + cluster.state());
-        }
     }
 
     /** Checks that kafka-transactions.sh finds no hanging transaction of any age. */
