@@ -1,7 +1,6 @@
 package io.barnabas.tests.integration.exactlyonce;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.barnabas.tests.integration.Await;
 import io.barnabas.tests.integration.BrokerCluster;
 import io.barnabas.tests.integration.ClusterAdmin;
 import io.barnabas.tests.integration.ClusterBroker;
@@ -9,8 +8,6 @@ import io.barnabas.tests.integration.ClusterLogs;
 import io.barnabas.tests.integration.LogFiles;
 import io.barnabas.tests.integration.Product;
 import io.barnabas.tests.integration.ZooKeeperEnsemble;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ExactlyOnceIT {
     private static final int PER_SECOND = 80;
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration SOAK = Duration.ofMinutes(Long.getLong("soak.minutes", 15));
     private static final String[] SETTINGS = {
         "zookeeper.session.timeout.ms=2000",
@@ -38,8 +36,8 @@ class ExactlyOnceIT {
         "replica.socket.timeout.ms=3000",
         "controller.socket.timeout.ms=3000",
         // Compact the coordinators' logs continuously, so that a new coordinator loads a compacted log.
-        "offsets.topic.segment.bytes=16384",
-        "transaction.state.log.segment.bytes=16384",
+        "offsets.topic.segment.bytes=4096",
+        "transaction.state.log.segment.bytes=4096",
         "log.cleaner.backoff.ms=1000",
         "log.cleaner.min.cleanable.ratio=0.2",
         // The interval of the check for timed-out transactions.
@@ -100,20 +98,17 @@ class ExactlyOnceIT {
         });
     }
 
-    /** Checks that compaction ran: the cleaner checkpoints must list partitions of both internal topics. */
-    private static void assertCompacted(BrokerCluster cluster) {
-        StringBuilder cleaned = new StringBuilder();
-        for (ClusterBroker broker : cluster.brokers()) {
-            try {
+    /** Waits until the cleaner checkpoints list partitions of both internal topics. */
+    private static void awaitCompacted(BrokerCluster cluster, Pipeline pipeline) {
+        Await.until("the logs of both coordinators are compacted", LIMIT, () -> {
+            pipeline.awaitMore(1);
+            StringBuilder cleaned = new StringBuilder();
+            for (ClusterBroker broker : cluster.brokers()) {
                 Path checkpoint = broker.dataDir().resolve("cleaner-offset-checkpoint");
                 cleaned.append(Files.exists(checkpoint) ? Files.readString(checkpoint) : "");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
-        }
-        for (String topic : List.of("__consumer_offsets", "__transaction_state")) {
-            assertTrue(cleaned.indexOf(topic) >= 0, () -> topic + " was never compacted:\n" + cleaned);
-        }
+            return cleaned.indexOf("__consumer_offsets") >= 0 && cleaned.indexOf("__transaction_state") >= 0;
+        });
     }
 
     private void play(Story story) {
@@ -127,6 +122,7 @@ class ExactlyOnceIT {
             List<String> topics;
             try (Pipeline pipeline = Pipeline.ofAllLibraries(work, cluster, admin, PER_SECOND)) {
                 pipeline.awaitMore(PER_SECOND);
+                awaitCompacted(cluster, pipeline);
                 pipeline.awaitInSync();
                 story.tell(new ExactlyOnceFaults(cluster, admin, pipeline, random), random);
                 pipeline.finish();
@@ -135,7 +131,6 @@ class ExactlyOnceIT {
             }
             cluster.terminate();
             cluster.assertNoErrorsOfOurs();
-            assertCompacted(cluster);
             LogFiles.assertDumpsClean(work, cluster);
             LogFiles.assertReplicasAlike(cluster, topics.toArray(String[]::new));
         }
