@@ -92,9 +92,7 @@ class RealFaultsIT {
     @Test
     @Tag("soak")
     void shouldLoseNothingInALongSoak() {
-        long seed = Long.getLong("soak.seed", System.nanoTime());
-        System.out.println("soak of " + SOAK + " with -Dsoak.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.of("soak.seed"));
         long end = System.nanoTime() + SOAK.toNanos();
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 3);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {

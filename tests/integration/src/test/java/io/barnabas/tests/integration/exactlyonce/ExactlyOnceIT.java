@@ -7,6 +7,7 @@ import io.barnabas.tests.integration.ClusterBroker;
 import io.barnabas.tests.integration.ClusterLogs;
 import io.barnabas.tests.integration.LogFiles;
 import io.barnabas.tests.integration.Product;
+import io.barnabas.tests.integration.Seeds;
 import io.barnabas.tests.integration.ZooKeeperEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * read, transform and write in transactions. They use Apache's clients 3.9 and 4.x and ours. At the end, the input is compared
  * with the output.
  *
- * <p>{@code -Deos.product=APACHE} runs the test on Apache's brokers. {@code -Deos.seed=N} selects the targets of the faults.
+ * <p>{@code -Deos.product=APACHE} runs the test on Apache's brokers. {@code -Deos.seed=N} or {@code random} selects the targets
+ * of the faults.
  */
 class ExactlyOnceIT {
     private static final int PER_SECOND = 80;
@@ -113,9 +115,7 @@ class ExactlyOnceIT {
 
     private void play(Story story) {
         Product product = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
-        long seed = Long.getLong("eos.seed", System.nanoTime());
-        System.out.println("on " + product + " with -Deos.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.of("eos.seed"));
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS));
                 ClusterAdmin admin = new ClusterAdmin(cluster.start(product))) {
