@@ -79,6 +79,14 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     void create(NewTopic topic, int replicas) {
+        if (isPlaintext) {
+            // A broker says that it has started before the controller has seen it.
+            Await.until(
+                    "every broker knows " + replicas + " brokers",
+                    LIMIT,
+                    () -> askEachBroker().allMatch(answer -> answer.brokers().size() >= replicas),
+                    cluster::state);
+        }
         try {
             get(admin.createTopics(Set.of(topic)).all());
         } catch (IllegalStateException e) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -94,6 +95,19 @@ public final class LogFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Waits until the replicas of a running cluster have the same size. A stop could leave a follower behind. */
+    static void awaitReplicated(BrokerCluster cluster, String... topics) {
+        Await.until("the followers have every record", LIMIT, () -> {
+            Map<Path, Integer> sizes = new HashMap<>();
+            return cluster.brokers().stream()
+                    .flatMap(broker -> partitionsOf(broker, topics).stream())
+                    .allMatch(directory -> {
+                        int size = log(directory).length;
+                        return sizes.computeIfAbsent(directory.getFileName(), absent -> size) == size;
+                    });
+        });
     }
 
     /** Checks that all replicas of each partition have the same bytes and a matching leader epoch checkpoint. */

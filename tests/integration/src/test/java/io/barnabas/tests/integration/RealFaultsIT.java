@@ -145,6 +145,8 @@ class RealFaultsIT {
             admin.awaitInSync("orders", 3);
             admin.awaitInSync("__consumer_offsets", 3);
         }
+        // The coordinator writes the empty group after it has answered the last member.
+        LogFiles.awaitReplicated(cluster, "__consumer_offsets");
         cluster.terminate();
         cluster.assertNoErrorsOfOurs();
         LogFiles.assertDumpsClean(work, cluster);

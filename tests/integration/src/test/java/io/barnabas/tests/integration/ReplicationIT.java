@@ -82,6 +82,8 @@ class ReplicationIT {
                 long end = send(producer);
                 assertEquals(end + 1, latest(admin));
             }
+            // A broker that was paused may have reported the in-sync set from before its pause.
+            LogFiles.awaitReplicated(cluster, "orders");
             cluster.terminate();
             LogFiles.assertReplicasAlike(cluster, "orders");
         }
@@ -114,7 +116,7 @@ class ReplicationIT {
                         4, ClusterAdmin.get(deleted.lowWatermarks().get(TP)).lowWatermark());
                 cluster.broker(1).kill();
                 admin.awaitBrokers(2, 3);
-                Await.until("another broker leads", LIMIT, () -> Set.of(2, 3).contains(admin.leader("orders", 0)));
+                admin.awaitLeader("orders", 0, 2);
                 assertEquals(4, earliest(admin), "the low watermark was everybody's");
             }
         }
