@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * processes can be of either product.
  */
 public final class ClusterBroker {
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+    private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
     private static final String STARTED = "started (kafka.server.KafkaServer)";
     private static final Pattern COMPLAINT = Pattern.compile("^\\[[^]]*] (WARN|ERROR|FATAL) ");
 

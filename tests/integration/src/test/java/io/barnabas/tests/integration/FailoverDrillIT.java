@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the scenario of scripts/drill-failover. Also checks that a live broker is never removed from the cluster. */
 class FailoverDrillIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Much shorter than the session timeout. A failover within this time was not caused by session expiry. */
-    private static final Duration NOTICED = Duration.ofSeconds(15);
+    /** A session expires at least 40 s after a kill, because its client pings every 20 s. An earlier failover has another cause. */
+    private static final Duration NOTICED = Duration.ofSeconds(35);
 
-    private static final String SESSION = "zookeeper.session.timeout.ms=40000";
+    private static final String SESSION = "zookeeper.session.timeout.ms=60000";
     private static final Pattern DESCRIBED =
             Pattern.compile("\tTopic: (\\S+)\tPartition: 0\tLeader: (\\S+)\tReplicas: (\\S+)\tIsr: (\\S*).*");
 
@@ -154,7 +154,9 @@ class FailoverDrillIT {
 
     private void produceTo(String topic, List<Integer> replicas) {
         admin.create(topic, List.of(replicas));
-        SteadyProducer producer = SteadyProducer.apache(cluster.bootstrap(), topic, 1, 50);
+        // The records of a partition without a leader have to outlast the restart of its brokers.
+        RecordSink sink = RecordSink.apache(cluster.bootstrap(), Map.of("delivery.timeout.ms", "240000"));
+        SteadyProducer producer = new SteadyProducer(sink, topic, 1, 50);
         producers.put(topic, producer);
         producer.awaitMore(20, cluster);
     }

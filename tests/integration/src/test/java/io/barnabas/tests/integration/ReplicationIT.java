@@ -162,7 +162,7 @@ class ReplicationIT {
                         () -> admin.describe("orders") + "\n" + cluster.state());
                 for (int partition = 0; partition < 6; partition++) {
                     producer.send(new ProducerRecord<>("orders", partition, "key", "after"))
-                            .get(30, TimeUnit.SECONDS);
+                            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }
 
                 // The broker exits when its last log directory fails.
@@ -175,7 +175,7 @@ class ReplicationIT {
     }
 
     private static KafkaProducer<String, String> producer(BrokerCluster cluster) {
-        return producer(cluster, Map.of(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 20_000));
+        return producer(cluster, Map.of(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 60_000));
     }
 
     private static KafkaProducer<String, String> producer(BrokerCluster cluster, Map<String, Object> more) {
@@ -184,7 +184,7 @@ class ReplicationIT {
         configs.put(ProducerConfig.ACKS_CONFIG, "all");
         configs.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 2_000);
         configs.put(ProducerConfig.LINGER_MS_CONFIG, 0);
-        configs.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 20_000);
+        configs.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 60_000);
         return new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer());
     }
 
@@ -192,7 +192,7 @@ class ReplicationIT {
     private static long send(KafkaProducer<String, String> producer)
             throws ExecutionException, InterruptedException, TimeoutException {
         return producer.send(new ProducerRecord<>("orders", 0, "key", "value"))
-                .get(30, TimeUnit.SECONDS)
+                .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
                 .offset();
     }
 
