@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -331,9 +333,12 @@ class BalancerIT {
         double volume = (long) volumeMegabytes << 20;
         balance(0, "--mode", "on");
         awaitIdle();
+        await("the replicas that have left broker 4 are deleted", () -> !hasDeletedLogs(4));
 
-        // When
+        // When the volume fills up between two measurements
+        balance(0, "--pause");
         disk.fillUp((long) (0.15 * volume));
+        balance(0, "--resume");
 
         // Then
         await("the volume is below 80 %", () -> disk.usableBytes() > 0.2 * volume);
@@ -343,6 +348,12 @@ class BalancerIT {
         double used = 1 - disk.usableBytes() / volume;
         System.out.printf("The volume went from 85 %% to %.1f %%%n", 100 * used);
         assertTrue(used > 0.68 && used < 0.8, "it is relieved to about 75 %, not to " + used);
+    }
+
+    private boolean hasDeletedLogs(int broker) throws IOException {
+        try (Stream<Path> logs = Files.list(cluster.broker(broker).dataDir())) {
+            return logs.anyMatch(log -> log.toString().endsWith("-delete"));
+        }
     }
 
     @Test
@@ -452,6 +463,8 @@ class BalancerIT {
             DescribeBalancerResponseData planned = balancer(true);
             return planned.task().equals("none")
                     && planned.plannedMoves() == 0
+                    // A plan leaves out partitions that are out of sync or whose move was refused. A later one may not.
+                    && planned.waiting().isEmpty()
                     && planned.brokers().stream()
                             .allMatch(broker -> broker.state().equals("up"));
         });
