@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class FailoverDrillIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldBearOneFailureWithTwoCopiesAndGoOnAfterTwo() {
         // Given
         produceTo("topic1", List.of(1, 3));
@@ -111,6 +113,7 @@ class FailoverDrillIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldNotThrowOutABrokerThatIsPaused() {
         // Given
         produceTo("paused", List.of(2, 1, 3));
@@ -130,6 +133,7 @@ class FailoverDrillIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldComeBackWhenItsRegistrationIsDeletedWhileItLives() {
         // Given
         produceTo("fenced", List.of(2, 1, 3));

@@ -22,11 +22,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the section "Kafka 4's groups" of docs/mixed-clusters.md to Barnabas, back to Apache Kafka, and to Barnabas again. */
+@Tag("thorough")
 class GroupFeaturesRollIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOPIC = "orders";

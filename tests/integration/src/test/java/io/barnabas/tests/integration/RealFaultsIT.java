@@ -38,6 +38,7 @@ class RealFaultsIT {
     final ClusterLogs logs = new ClusterLogs();
 
     @Test
+    @Tag("thorough")
     void shouldLoseNothingWhenProcessesAreKilledAndPaused() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 3);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
@@ -52,6 +53,7 @@ class RealFaultsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldLoseNothingWhenBrokersAreRestartedAndPaused() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 3);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
@@ -64,6 +66,7 @@ class RealFaultsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldLoseNothingWhenOneReplicaLosesData() {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS))) {
@@ -75,6 +78,7 @@ class RealFaultsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldLoseNothingWhenTheNetworkIsCut() {
         String obstacle = NetworkNamespaces.obstacle();
         assumeTrue(obstacle.isEmpty(), "skipped: network namespaces cannot be made here (" + obstacle + ")");

@@ -28,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests replication on three broker processes: the in-sync set, acks=all, fetching from followers, deletions, and a failed log
  * directory. The tests also pass with Apache's brokers (-Dreplication.product=APACHE).
  */
+@Tag("thorough")
 class ReplicationIT {
     private static final Product PRODUCT =
             Product.valueOf(System.getProperty("replication.product", Product.BARNABAS.name()));

@@ -16,12 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Rolls three Apache brokers to Barnabas and back, one at a time. Producers, a consumer group and transactional applications run
- * throughout.
+ * Rolls Apache's brokers to Barnabas and back, one at a time. Producers and a consumer group run throughout. The rolls of three
+ * brokers also have transactional applications.
  */
 class RollingUpgradeIT {
     private static final int PARTITIONS = 6;
     private static final int PER_SECOND = 400;
+    private static final int FEW_PER_SECOND = 20;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -32,6 +33,41 @@ class RollingUpgradeIT {
     private List<String> transactional;
 
     @Test
+    void shouldRollTwoBrokersToBarnabasAndBack() {
+        String[] settings = {"min.insync.replicas=1", "offsets.topic.replication.factor=2"};
+        try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
+                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 2, settings));
+                ClusterAdmin admin = new ClusterAdmin(cluster.start(Product.APACHE))) {
+            // Given
+            admin.create("orders", PARTITIONS, 2, Map.of());
+            try (SteadyProducer orders =
+                            SteadyProducer.apache(cluster.bootstrap(), "orders", PARTITIONS, FEW_PER_SECOND);
+                    SteadyGroup group = new SteadyGroup(cluster.bootstrap(), "readers", "orders", 1)) {
+                group.awaitMore(FEW_PER_SECOND, cluster);
+
+                // When
+                for (Product kind : List.of(Product.BARNABAS, Product.APACHE)) {
+                    for (ClusterBroker broker : cluster.brokers()) {
+                        replace(broker, kind, cluster);
+                        admin.awaitInSync("orders", 2);
+                        admin.awaitInSync("__consumer_offsets", 2);
+                        admin.electPreferred("orders");
+                        group.awaitMore(FEW_PER_SECOND, cluster);
+                    }
+                }
+
+                // Then
+                verify(orders, "orders", cluster);
+                group.finish(orders.ledger(), cluster);
+            }
+            LogFiles.awaitReplicated(cluster, "orders");
+            LogFiles.assertReplicasAlike(cluster, "orders");
+            cluster.assertNoErrorsOfOurs();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
     void shouldRollToBarnabasAndBack() {
         roll(ApacheKafka.RELEASE, List.of(Product.BARNABAS, Product.APACHE), LogFiles.ALL_KINDS);
     }
@@ -87,12 +123,16 @@ class RollingUpgradeIT {
 
     private void roll(
             ClusterBroker broker, Product kind, BrokerCluster cluster, ClusterAdmin admin, Pipeline pipeline) {
-        assertEquals(143, broker.terminate(), () -> "a polite stop\n" + cluster.state());
-        broker.start(kind);
+        replace(broker, kind, cluster);
         awaitInSync(admin, pipeline);
         admin.electPreferred("orders");
         admin.electPreferred("events");
         pipeline.prefer();
+    }
+
+    private static void replace(ClusterBroker broker, Product kind, BrokerCluster cluster) {
+        assertEquals(143, broker.terminate(), () -> "a polite stop\n" + cluster.state());
+        broker.start(kind);
     }
 
     private void awaitInSync(ClusterAdmin admin, Pipeline pipeline) {

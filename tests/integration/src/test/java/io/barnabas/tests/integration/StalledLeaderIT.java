@@ -15,6 +15,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Apache's producer limits its batches in flight per connection, not per partition. While a stalled leader owes it five
  * answers, it sends new batches to the next leader. What it repeats then is older than the five batches that a leader remembers.
  */
+@Tag("thorough")
 class StalledLeaderIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOPIC = "orders";

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,11 +33,14 @@ class ExactlyOnceIT {
     private static final int PER_SECOND = 80;
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration SOAK = Duration.ofMinutes(Long.getLong("soak.minutes", 15));
+    /** With these, a short pause counts as a failure. So does a stall of a busy machine. */
+    private static final List<String> SHORT_TIMEOUTS = List.of(
+            "zookeeper.session.timeout.ms=2000",
+            "replica.lag.time.max.ms=3000",
+            "replica.socket.timeout.ms=3000",
+            "controller.socket.timeout.ms=3000");
+
     private static final String[] SETTINGS = {
-        "zookeeper.session.timeout.ms=2000",
-        "replica.lag.time.max.ms=3000",
-        "replica.socket.timeout.ms=3000",
-        "controller.socket.timeout.ms=3000",
         // Compact the coordinators' logs continuously, so that a new coordinator loads a compacted log.
         "offsets.topic.segment.bytes=4096",
         "transaction.state.log.segment.bytes=4096",
@@ -59,8 +63,14 @@ class ExactlyOnceIT {
     }
 
     @Test
+    void shouldKeepExactlyOnceWhenAnApplicationDiesWithItsCoordinator() {
+        play(List.of(), (faults, random) -> faults.killApplicationWithItsCoordinator());
+    }
+
+    @Test
+    @Tag("thorough")
     void shouldKeepExactlyOnceWhateverDies() {
-        play((faults, random) -> {
+        play(SHORT_TIMEOUTS, (faults, random) -> {
             faults.killTransactionCoordinator();
             faults.pauseApplication();
             faults.killLeader();
@@ -69,8 +79,9 @@ class ExactlyOnceIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldKeepExactlyOnceWhenApplicationsDie() {
-        play((faults, random) -> {
+        play(SHORT_TIMEOUTS, (faults, random) -> {
             faults.killApplication();
             faults.killGroupCoordinator();
             faults.killApplicationWithItsCoordinator();
@@ -81,7 +92,7 @@ class ExactlyOnceIT {
     @Tag("soak")
     void shouldKeepExactlyOnceInALongSoak() {
         long end = System.nanoTime() + SOAK.toNanos();
-        play((faults, random) -> {
+        play(SHORT_TIMEOUTS, (faults, random) -> {
             List<Runnable> all = List.of(
                     faults::killApplication,
                     faults::killTransactionCoordinator,
@@ -113,11 +124,12 @@ class ExactlyOnceIT {
         });
     }
 
-    private void play(Story story) {
+    private void play(List<String> timeouts, Story story) {
+        String[] settings = Stream.concat(Stream.of(SETTINGS), timeouts.stream()).toArray(String[]::new);
         Product product = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
         Random random = new Random(Seeds.of("eos.seed"));
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, SETTINGS));
+                BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, settings));
                 ClusterAdmin admin = new ClusterAdmin(cluster.start(product))) {
             List<String> topics;
             try (Pipeline pipeline = Pipeline.ofAllLibraries(work, cluster, admin, PER_SECOND)) {
