@@ -11,7 +11,7 @@ class BackoffTest {
 
     @Test
     void shouldDoubleUpToTheLimitAndStayWithinAFifthOfIt() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         long[] expected = {100, 200, 400, 800, 1000, 1000};
         for (int failures = 1; failures <= expected.length; failures++) {

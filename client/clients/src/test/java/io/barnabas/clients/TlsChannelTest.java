@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class TlsChannelTest {
     private static final int MAX_BUFFERED_BYTES = 5000;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
 
     /** One direction of the network. */

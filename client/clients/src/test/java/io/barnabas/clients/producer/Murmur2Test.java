@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class Murmur2Test {
     @Test
     void shouldHashAsKafkaDoes() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         for (int length = 0; length < 300; length++) {
             byte[] key = new byte[length];

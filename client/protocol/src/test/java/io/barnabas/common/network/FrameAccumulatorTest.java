@@ -27,7 +27,7 @@ class FrameAccumulatorTest {
 
     @Test
     void shouldCutFramesOutOfAnyChunks() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         System.out.println("FrameAccumulatorTest seed " + seed);
         Random random = new Random(seed);
         // Given

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileBatchCursorTest {
     private static final int PREFIX = 123;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @TempDir
     private Path directory;

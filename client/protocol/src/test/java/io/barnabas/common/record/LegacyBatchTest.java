@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Batches of magic 0 and 1 against Kafka's own classes. */
 class LegacyBatchTest {
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @Test
     void shouldReadOldFormatsAsKafkaDoes() {

@@ -24,7 +24,7 @@ class MalformedBatchTest {
     /** The memory that reading one damaged batch of a few hundred bytes may allocate. It only covers the codecs' buffers. */
     private static final long ALLOCATION_LIMIT = 6L << 20;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)

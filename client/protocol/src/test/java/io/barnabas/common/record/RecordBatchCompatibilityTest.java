@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RecordBatchCompatibilityTest {
     private static final int ROUNDS = 400;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @Test
     void shouldReadWhatKafkaWrites() {

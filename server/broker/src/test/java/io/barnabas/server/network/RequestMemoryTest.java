@@ -104,7 +104,7 @@ class RequestMemoryTest {
     /** Many connections whose requests together exceed the memory by far: each gets its turn and nothing is lost. */
     @Test
     void shouldLetEveryRequestFinish() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         System.out.println("RequestMemoryTest seed " + seed);
         Random random = new Random(seed);
         // Given

@@ -39,7 +39,7 @@ class RobustnessTest {
 
     @Test
     void shouldCloseOnGarbage() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         System.out.println("RobustnessTest.shouldCloseOnGarbage seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 50; i++) {

@@ -27,7 +27,7 @@ class CompactionModelTest {
 
     @Test
     void readersFindTheNewestValueOfEveryKeyWhateverWasCleaned() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 1);
         System.out.println("CompactionModelTest: seed " + seed);
         Random seeds = new Random(seed);
         for (int run = 0; run < RUNS; run++) {

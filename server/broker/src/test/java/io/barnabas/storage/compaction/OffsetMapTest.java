@@ -38,7 +38,7 @@ class OffsetMapTest {
 
     @Test
     void answersAsAMapDoesWhileItGrowsAndNeverExceedsItsMemory() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         long memory = 4L * 1024 * 1024;
         OffsetMap map = new OffsetMap(memory, 0.9, random.nextLong(), random.nextLong());

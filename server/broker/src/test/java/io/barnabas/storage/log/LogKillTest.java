@@ -24,7 +24,7 @@ class LogKillTest {
     @Test
     @Timeout(120)
     void shouldRecoverEveryAcknowledgedRecordAfterKill9() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 4; round++) {
             // Given

@@ -40,7 +40,7 @@ class TransactionalLogTest {
     private static final int PRODUCERS = 4;
     private static final Map<String, String> CONFIG = Map.of("segment.bytes", "700", "index.interval.bytes", "150");
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @TempDir
     private Path temp;

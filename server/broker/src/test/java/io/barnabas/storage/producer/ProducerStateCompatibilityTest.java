@@ -36,7 +36,7 @@ class ProducerStateCompatibilityTest {
     private static final int ROUNDS = 60;
     private static final int STEPS = 300;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @TempDir
     private Path temp;

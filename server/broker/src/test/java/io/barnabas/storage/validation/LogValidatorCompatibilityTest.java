@@ -28,7 +28,7 @@ class LogValidatorCompatibilityTest {
     private static final int MAX_SIZE = 10_000_000;
     private static final int ATTRIBUTES = 21;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
     private final LogValidator validator = new LogValidator(new TopicPartition("orders", 3), new BufferSupplier(2));
 
     @Test

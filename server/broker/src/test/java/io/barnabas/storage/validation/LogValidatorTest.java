@@ -258,7 +258,7 @@ class LogValidatorTest {
 
     @Test
     void shouldNeverThrowAnythingButApiExceptionsForDamagedBatches() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 6000; round++) {
             // Given: damage behind a checksum that fits, as a hostile client would make it

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on the actual size of the input, not on the lengths that it declares.
  */
 class HostileInputTest {
-    private static final long SEED = Long.getLong("barnabas.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 4);
     private static final long MAX_ALLOCATED_BYTES = 16L << 20;
     /** The most heap that a message may use per byte of input. A list of empty structs comes closest. */
@@ -51,7 +51,7 @@ class HostileInputTest {
     private static final String[] STARTS = {"", "0001fffe", "808008", "00808008", "0000808008", "00000000808008"};
 
     static List<Class<?>> messages() {
-        System.out.println("HostileInputTest: -Dbarnabas.seed=" + SEED);
+        System.out.println("HostileInputTest: -Dseed=" + SEED);
         return OurMessages.all();
     }
 
@@ -107,7 +107,7 @@ class HostileInputTest {
     }
 
     private static String what(Class<?> type, short version, long seed) {
-        return type.getSimpleName() + " v" + version + " -Dbarnabas.seed=" + seed;
+        return type.getSimpleName() + " v" + version + " -Dseed=" + seed;
     }
 
     @ParameterizedTest

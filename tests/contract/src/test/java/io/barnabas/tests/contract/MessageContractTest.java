@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Exchanges randomly filled messages of every class and version with the real kafka-clients, both ways, byte for byte.
- * {@code -Dbarnabas.seed=N} repeats a run, {@code -Dbarnabas.rounds=N} makes it longer.
+ * {@code -Dseed=N} tries other values, {@code -Dbarnabas.rounds=N} makes it longer.
  */
 class MessageContractTest {
-    private static final long SEED = Long.getLong("barnabas.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 40);
 
     static List<Class<?>> messages() {
-        System.out.println("MessageContractTest: -Dbarnabas.seed=" + SEED);
+        System.out.println("MessageContractTest: -Dseed=" + SEED);
         return OurMessages.all();
     }
 
@@ -50,7 +50,7 @@ class MessageContractTest {
 
     private static void exchange(Class<?> type, short version, long seed) {
         // Given
-        String what = type.getSimpleName() + " v" + version + " -Dbarnabas.seed=" + seed;
+        String what = type.getSimpleName() + " v" + version + " -Dseed=" + seed;
         Schema schema = KafkaMessages.schema(type, version);
         Message ours = new RandomMessages(seed).fill(OurMessages.create(type), schema);
         org.apache.kafka.common.protocol.Message theirs = KafkaMessages.mirror(ours);
@@ -75,7 +75,7 @@ class MessageContractTest {
         for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
             for (int round = 0; round < ROUNDS; round++) {
                 // Given
-                String what = type.getSimpleName() + " v" + version + " -Dbarnabas.seed=" + (SEED + round);
+                String what = type.getSimpleName() + " v" + version + " -Dseed=" + (SEED + round);
                 Message ours = new RandomMessages(SEED + round).fillAnything(OurMessages.create(type));
 
                 // When

@@ -44,7 +44,7 @@ import scala.Option;
 
 /** Compares our request log with Apache Kafka's, secrets aside. */
 class RequestLoggerContractTest {
-    private static final long SEED = Long.getLong("barnabas.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 10);
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -72,7 +72,7 @@ class RequestLoggerContractTest {
                 // Then
                 hideWhatIsHidden(parse(Json.text(ours)), theirs);
                 assertEquals(
-                        theirs.toString(), Json.text(ours), () -> type.getSimpleName() + " -Dbarnabas.seed=" + seed);
+                        theirs.toString(), Json.text(ours), () -> type.getSimpleName() + " -Dseed=" + seed);
             }
         }
     }

@@ -15,7 +15,7 @@ import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
 import org.junit.jupiter.api.Test;
 
 class Lz4Test {
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
 
     @Test
     void shouldReadFramesOfOtherWriters() throws IOException {

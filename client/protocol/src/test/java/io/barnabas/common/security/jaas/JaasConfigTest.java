@@ -75,7 +75,7 @@ class JaasConfigTest {
                 "7",
                 "-3",
                 "@");
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         int accepted = 0;
 

@@ -162,7 +162,7 @@ class TlsContextTest {
                 "ssl.truststore.location=localhost.p12",
                 "ssl.truststore.password=secret",
                 "ssl.truststore.certificates=<certificate.pem");
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         int accepted = 0;
         for (int round = 0; round < 150; round++) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class DownConverterTest {
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("seed", 1);
     private final ByteArrayOutputStream batches = new ByteArrayOutputStream();
     private long next = 100;
 

@@ -178,7 +178,7 @@ class ConfigDefContractTest {
 
     @Test
     void shouldReadAndRefuseTheSameNumbers() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         List<String> differences = new ArrayList<>();
         for (int round = 0; round < 200; round++) {

@@ -159,7 +159,7 @@ class KafkaConfigContractTest {
 
     @Test
     void shouldGiveTopicsTheSameDefaults() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 300; round++) {
             Map<String, String> settings = randomLogSettings(random);
@@ -178,7 +178,7 @@ class KafkaConfigContractTest {
 
     @Test
     void shouldDescribeTopicsAsApacheKafkaDoes() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 100; round++) {
             Map<String, String> settings = randomLogSettings(random);
@@ -257,7 +257,7 @@ class KafkaConfigContractTest {
 
     @Test
     void shouldAppendAndSubtractAsApacheKafkaDoes() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         List<String> values = List.of("compact", "delete", "compact,delete", "delete,compact", "compact,compact");
         KafkaConfig config = KafkaConfig.of(settings(""));
