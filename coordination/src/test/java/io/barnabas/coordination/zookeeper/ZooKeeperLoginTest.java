@@ -75,7 +75,7 @@ class ZooKeeperLoginTest {
         expectFailure(config, "cannot be used: line 3 has a syntax error.");
 
         SecuredServer.use(dir.resolve("missing.jaas"));
-        expectFailure(config, "missing.jaas (No such file or directory)");
+        expectFailure(config, "missing.jaas (");
     }
 
     @Test

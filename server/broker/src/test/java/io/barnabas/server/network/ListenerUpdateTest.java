@@ -102,7 +102,8 @@ class ListenerUpdateTest {
             SocketServerBindException refused =
                     assertThrows(SocketServerBindException.class, () -> broker.server.updateListeners(wanted));
 
-            assertTrue(refused.getMessage().contains(":" + taken.getLocalPort() + ": Address already in use"));
+            String reason = SocketServerTest.whyNotBindable(taken.getLocalPort());
+            assertTrue(refused.getMessage().contains(":" + taken.getLocalPort() + ": " + reason));
             assertEquals(port, broker.server.boundPort("INTERNAL"));
             assertThrows(IllegalArgumentException.class, () -> broker.server.boundPort("FIRST"));
             present.askForMetadata(2);

@@ -25,6 +25,9 @@ import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.SocketServerConfig.SocketOptions;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -434,10 +437,16 @@ public class SocketServerTest {
             SocketServerBindException refused = assertThrows(SocketServerBindException.class, second::bind);
             // Then
             assertEquals(
-                    "Socket server failed to bind to 127.0.0.1:" + broker.port()
-                            + ": Address already in use (listener PLAINTEXT)",
+                    "Socket server failed to bind to 127.0.0.1:" + broker.port() + ": " + whyNotBindable(broker.port())
+                            + " (listener PLAINTEXT)",
                     refused.getMessage());
         }
+    }
+
+    /** "Address already in use", in the language of the system. */
+    static String whyNotBindable(int port) {
+        return assertThrows(BindException.class, () -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()))
+                .getMessage();
     }
 
     @Test
