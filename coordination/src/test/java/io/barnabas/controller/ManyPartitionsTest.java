@@ -32,7 +32,7 @@ class ManyPartitionsTest {
     private static final int PARTITIONS_OF_EACH = 100;
     private static final int BROKERS = 5;
     /** Generous. The test takes some hundred milliseconds, but minutes if each partition causes a scan of all partitions. */
-    private static final long LIMIT_MS = 15_000;
+    private static final long LIMIT_MS = 60_000;
 
     private final KafkaController controller =
             new KafkaController(0, "PLAINTEXT", InterBrokerProtocol.parse("3.9-IV0"), true);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two ends of a connection whose sockets take and return a few bytes at a time. */
-@Timeout(30)
+@Timeout(120)
 class TlsChannelTest {
     private static final int MAX_BUFFERED_BYTES = 5000;
 

@@ -37,7 +37,7 @@ class ZooKeeperControllerTest extends ControllerContract {
     @Override
     MetadataStore connect() {
         MetadataStore store = ZooKeeperConnector.connect(
-                new ZooKeeperConfig(zookeeper.getConnectString() + chroot, 6_000, 10_000, false, Map.of()));
+                new ZooKeeperConfig(zookeeper.getConnectString() + chroot, 30_000, 30_000, false, Map.of()));
         stores.add(store);
         return store;
     }

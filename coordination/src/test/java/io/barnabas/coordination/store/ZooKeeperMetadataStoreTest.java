@@ -196,7 +196,8 @@ class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
 
     @Test
     void shouldKeepItsSessionWhileNoServerRunsForLongerThanTheTimeout() throws Exception {
-        int timeoutMs = 2_000;
+        // After the restart the client must be back within this time, and it pauses for up to 2 s between attempts.
+        int timeoutMs = 5_000;
         InstanceSpec frequentTicks = new InstanceSpec(null, -1, -1, -1, true, 1, timeoutMs / 4, -1);
         try (TestingServer server = new TestingServer(frequentTicks, true)) {
             MetadataStore store = ZooKeeperConnector.connect(

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** The promises of {@link MetadataStore} that Curator's defaults would break, against a real server behind a faulty network. */
 class ConnectionFaultsTest {
-    private static final int LONG_SESSION_MS = 10_000;
-    private static final int SHORT_SESSION_MS = 2_000;
+    private static final int LONG_SESSION_MS = 20_000;
+    private static final int SHORT_SESSION_MS = 4_000;
 
     private final SessionEvents events = new SessionEvents();
     private TestingServer server;

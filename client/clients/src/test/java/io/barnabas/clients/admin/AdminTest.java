@@ -212,7 +212,7 @@ class AdminTest {
             closedPort = socket.getLocalPort();
         }
         Map<String, String> settings =
-                Map.of("bootstrap.servers", "127.0.0.1:" + closedPort, "bootstrap.timeout.ms", "300");
+                Map.of("bootstrap.servers", "127.0.0.1:" + closedPort, "bootstrap.timeout.ms", "2000");
         try (Admin admin = Admin.create(settings)) {
             ExecutionException failure = assertThrows(
                     ExecutionException.class, () -> admin.listTopics(true).get(10, TimeUnit.SECONDS));
@@ -230,7 +230,7 @@ class AdminTest {
             server.setDaemon(true);
             server.start();
             Map<String, String> settings =
-                    Map.of("bootstrap.servers", "127.0.0.1:" + http.getLocalPort(), "bootstrap.timeout.ms", "300");
+                    Map.of("bootstrap.servers", "127.0.0.1:" + http.getLocalPort(), "bootstrap.timeout.ms", "2000");
             try (Admin admin = Admin.create(settings)) {
                 ExecutionException failure = assertThrows(
                         ExecutionException.class, () -> admin.listTopics(true).get(10, TimeUnit.SECONDS));

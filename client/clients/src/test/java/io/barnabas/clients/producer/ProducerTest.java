@@ -184,7 +184,7 @@ class ProducerTest {
                     "max.in.flight.requests.per.connection", "1",
                     "batch.size", "1",
                     "metadata.max.age.ms", "10",
-                    "request.timeout.ms", "500")) {
+                    "request.timeout.ms", "2000")) {
                 sendAll(producer, 5).forEach(CompletableFuture::join);
             } finally {
                 end.countDown();

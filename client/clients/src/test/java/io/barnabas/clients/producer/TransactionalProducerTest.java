@@ -275,7 +275,7 @@ class TransactionalProducerTest {
     void shouldGoOnWithACallThatTimedOutWhenItIsMadeAgain() {
         List<Errors> busy = Collections.nCopies(1000, Errors.CONCURRENT_TRANSACTIONS);
         endErrors.addAll(busy);
-        try (Producer<String, String> producer = connect("max.block.ms", "300", "retry.backoff.max.ms", "20")) {
+        try (Producer<String, String> producer = connect("max.block.ms", "2000", "retry.backoff.max.ms", "20")) {
             send(producer).join();
             assertThrows(TimeoutException.class, producer::commitTransaction);
             assertThrows(IllegalStateException.class, producer::beginTransaction);

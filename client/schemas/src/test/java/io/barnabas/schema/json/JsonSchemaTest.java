@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonSchemaTest {
     private static final String DRAFT_7 = "http://json-schema.org/draft-07/schema#";
+    /** A comparison without a budget would take hours. One with it takes seconds. */
+    private static final Duration HANG = Duration.ofMinutes(5);
 
     private static JsonSchema parse(String text) throws InvalidSchemaException {
         return (JsonSchema) SchemaParser.parse(SchemaText.of(SchemaType.JSON, text));
@@ -210,7 +212,7 @@ class JsonSchemaTest {
         JsonSchema slowPattern = parse("{\"patternProperties\":{\"^(a+)+\\\\1$\":{\"type\":\"string\"}}}");
         JsonSchema longName = parse("{\"properties\":{\"" + "a".repeat(60) + "!\":{\"type\":\"string\"}}}");
 
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+        assertTimeoutPreemptively(HANG, () -> {
             assertTrue(!one.reasonsAgainstReading(other).isEmpty());
             assertTrue(slowPattern.reasonsAgainstReading(longName).get(0).contains("too long"));
         });
@@ -222,8 +224,7 @@ class JsonSchemaTest {
         JsonSchema slow = parseQuoted("{'patternProperties':{'$" + part.repeat(50) + "^':false}}");
         JsonSchema named = parseQuoted("{'properties':{'a':{}}}");
 
-        List<String> reasons =
-                assertTimeoutPreemptively(Duration.ofSeconds(60), () -> slow.reasonsAgainstReading(named));
+        List<String> reasons = assertTimeoutPreemptively(HANG, () -> slow.reasonsAgainstReading(named));
 
         assertTrue(reasons.get(0).contains("too long"), reasons.toString());
     }
@@ -248,7 +249,7 @@ class JsonSchemaTest {
         JsonSchema longPaths = parseQuoted(("{'properties':{'" + "n".repeat(40_000) + "':").repeat(50)
                 + "{'properties':{" + repeat(60_000, i -> "'" + i + "':{'confluent:tags':['a']}") + "}}".repeat(51));
 
-        assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
+        assertTimeoutPreemptively(HANG, () -> {
             assertTrue(rising.reasonsAgainstReading(falling).get(0).contains("cannot be compared"));
             assertTrue(parseQuoted(nested)
                     .reasonsAgainstReading(parseQuoted(nested))

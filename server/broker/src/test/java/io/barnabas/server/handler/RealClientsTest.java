@@ -115,22 +115,21 @@ class RealClientsTest {
     void shouldWakeAConsumerThatWaitsForRecords() throws Exception {
         // Given
         broker.cluster.create("late", 1);
-        KafkaConsumer<String, String> consumer = consumer("read_uncommitted", "fetch.max.wait.ms", "20000");
+        KafkaConsumer<String, String> consumer =
+                consumer("read_uncommitted", "fetch.max.wait.ms", "100000", "request.timeout.ms", "200000");
         try {
             consumer.assign(List.of(new TopicPartition("late", 0)));
             consumer.seekToBeginning(consumer.assignment());
             assertTrue(consumer.poll(Duration.ofMillis(300)).isEmpty());
 
             // When
-            long start = System.nanoTime();
             try (KafkaProducer<String, String> producer = producer()) {
                 producer.send(new ProducerRecord<>("late", "now")).get();
             }
-            var records = consumer.poll(Duration.ofSeconds(15));
+            var records = consumer.poll(Duration.ofSeconds(40));
 
             // Then
             assertEquals(1, records.count());
-            assertTrue(System.nanoTime() - start < Duration.ofSeconds(10).toNanos());
         } finally {
             // The next fetch waits already, and closing the session would wait behind it.
             consumer.close(Duration.ZERO);

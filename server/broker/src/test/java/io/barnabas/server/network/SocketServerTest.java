@@ -36,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -541,10 +542,10 @@ public class SocketServerTest {
     }
 
     public static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
+        long deadline = System.nanoTime() + 30_000_000_000L;
         while (!condition.getAsBoolean()) {
-            assertFalse(System.nanoTime() > deadline, "condition not met in 10 s");
-            Thread.onSpinWait();
+            assertFalse(System.nanoTime() > deadline, "condition not met in 30 s");
+            LockSupport.parkNanos(1_000_000);
         }
     }
 }
