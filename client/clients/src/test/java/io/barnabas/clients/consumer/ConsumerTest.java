@@ -256,7 +256,9 @@ class ConsumerTest {
         write(ORDERS_0, 0, "old");
         try (Consumer<String, String> consumer = connect("auto.offset.reset", "latest")) {
             consumer.assignTopics(List.of("orders"));
-            assertTrue(consumer.poll(Duration.ofMillis(200)).isEmpty());
+            do {
+                assertTrue(consumer.poll(Duration.ofMillis(200)).isEmpty());
+            } while (consumer.assignment().isEmpty());
             write(new TopicPartition("orders", 2), 0, "new");
             broker.topic("orders", 3);
             assertEquals(List.of("2@0 new"), read(consumer, 1));

@@ -285,6 +285,9 @@ class ProducerTest {
         log.script = request -> Errors.NOT_ENOUGH_REPLICAS;
         Producer<String, String> producer =
                 connect("buffer.memory", "40000", "batch.size", "16384", "max.block.ms", "100");
+        while (producer.send(new ProducerRecord<>("orders", "v")).isCompletedExceptionally()) {
+            // The same limit has ended the wait for the topic's metadata.
+        }
         List<CompletableFuture<RecordMetadata>> futures = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             futures.add(producer.send(new ProducerRecord<>("orders", "x".repeat(15_000))));

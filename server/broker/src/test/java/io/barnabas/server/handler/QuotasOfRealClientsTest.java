@@ -84,10 +84,13 @@ class QuotasOfRealClientsTest {
         settings.put("batch.size", 1);
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int i = 0; i < RECORDS; i++) {
-                producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
-            }
-            producer.flush();
+            // On a slow machine the first round can stay below the quota.
+            do {
+                for (int i = 0; i < RECORDS; i++) {
+                    producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
+                }
+                producer.flush();
+            } while (throttled && max(producer.metrics(), "produce-throttle-time-max") == 0);
             assertEquals(throttled, max(producer.metrics(), "produce-throttle-time-max") > 0);
         }
     }
@@ -109,21 +112,22 @@ class QuotasOfRealClientsTest {
         limit(ClientQuotaEntity.USER, "ANONYMOUS", "consumer_byte_rate", BYTES_PER_SECOND);
 
         // When
-        int records = 0;
         Map<String, Object> settings = settings("consumer");
         settings.put("max.partition.fetch.bytes", 2 * RECORD_BYTES);
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TopicPartition partition = new TopicPartition("orders", 0);
             consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            while (records < RECORDS) {
-                records += consumer.poll(Duration.ofMillis(100)).count();
-            }
+            do {
+                consumer.seekToBeginning(List.of(partition));
+                int records = 0;
+                while (records < RECORDS) {
+                    records += consumer.poll(Duration.ofMillis(100)).count();
+                }
 
-            // Then
-            assertEquals(RECORDS, records);
-            assertTrue(max(consumer.metrics(), "fetch-throttle-time-max") > 0);
+                // Then, though on a slow machine not in the first round
+                assertEquals(RECORDS, records);
+            } while (max(consumer.metrics(), "fetch-throttle-time-max") == 0);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 /** A socket server with hostile clients, and a normal producer that must be served all the time. */
 final class AttackedBroker implements AutoCloseable {
     static final int MAX_REQUEST_BYTES = 100 * 1024 * 1024;
-    /** Generous, because the test itself triggers full garbage collections. */
+    /** Generous: an answer takes milliseconds. */
     private static final long MAX_ANSWER_MS = 2_500;
 
     final MemoryWatch memory;

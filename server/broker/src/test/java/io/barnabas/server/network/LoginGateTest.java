@@ -147,13 +147,14 @@ class LoginGateTest {
     void shouldLeaveTheClientTimeForTheRefusal() {
         try (TestSocketServer slow = start(300);
                 TestClient client = slow.connect()) {
+            long sentNs = System.nanoTime();
             client.send(loginAndRequest("wrong"));
             assertEquals(Errors.SASL_AUTHENTICATION_FAILED.code(), outcome(client));
-            long refusedNs = System.nanoTime();
 
             assertTrue(client.isClosedByServer());
-            long openMs = Duration.ofNanos(System.nanoTime() - refusedNs).toMillis();
-            assertTrue(openMs > 50, "closed after " + openMs + " ms");
+            long openMs = Duration.ofNanos(System.nanoTime() - sentNs).toMillis();
+            // The delay passes once before the refusal, and once after it.
+            assertTrue(openMs >= 2 * 300, "closed after " + openMs + " ms");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -59,7 +60,7 @@ class ThrottlingTest {
     };
 
     /** Short windows, so that delays are short. */
-    private final ClientQuotas quotas = new ClientQuotas(new QuotaWindows(2, 100), QuotaWindows.DEFAULT, Time.SYSTEM);
+    private ClientQuotas quotas = new ClientQuotas(new QuotaWindows(2, 100), QuotaWindows.DEFAULT, Time.SYSTEM);
 
     /** When each Produce request was handled. */
     private final BlockingQueue<Long> handledNs = new LinkedBlockingQueue<>();
@@ -276,7 +277,8 @@ class ThrottlingTest {
 
     @Test
     void shouldKeepConnectionsThatComeTooFastWaitingAndCloseThem() {
-        // Given
+        // Given a clock that stands still, so that both connections fall into one window
+        quotas = new ClientQuotas(new QuotaWindows(2, 100), QuotaWindows.DEFAULT, new ManualTime());
         limit("ips/127.0.0.1", "connection_creation_rate", 10);
         ConnectionLimits limits = new ConnectionLimits(
                 Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), -1, Integer.MAX_VALUE, Map.of(), "INTERNAL");
