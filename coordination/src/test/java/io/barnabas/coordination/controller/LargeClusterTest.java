@@ -207,9 +207,10 @@ class LargeClusterTest {
     void shouldTreatASilentBrokerAsOfflineWhenItsRequestsTakeTooMuchMemory() {
         // Given
         StubCluster cluster = new StubCluster(4);
-        // Long names make each UpdateMetadata large.
-        String prefix = "x".repeat(30_000);
-        cluster.addTopics(prefix, 100, 1, p -> List.of(1, 3));
+        // Long names make each UpdateMetadata large. They differ at the start, which makes them cheap to compare.
+        for (int i = 0; i < 100; i++) {
+            cluster.addTopics(i + "x".repeat(30_000), 1, 1, p -> List.of(1, 3));
+        }
         cluster.addTopics("t", 1, 1, p -> List.of(2, 1));
         cluster.start(0);
         cluster.silent.add(2);
