@@ -18,16 +18,28 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rules that every plan keeps, on clusters with all kinds of trouble. {@code -Dclusters=N} tries more. */
+/** The rules that every plan keeps, on clusters with all kinds of trouble. {@code -Pthorough -Dclusters=N} tries more. */
 class RandomClustersTest {
     private static final int CLUSTERS = Integer.getInteger("clusters", 1_000);
+    private static final int FIRST_CLUSTERS = 200;
 
     @Test
     void shouldMakeValidPlansAfterWhichNothingIsLeftToDo() {
+        checkSeeds(0, FIRST_CLUSTERS);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldMakeValidPlansForMoreClusters() {
+        checkSeeds(FIRST_CLUSTERS, CLUSTERS);
+    }
+
+    private static void checkSeeds(int from, int to) {
         Map<Goal, Integer> goals = new EnumMap<>(Goal.class);
-        for (int seed = 0; seed < CLUSTERS; seed++) {
+        for (int seed = from; seed < to; seed++) {
             try {
                 check(new Random(seed)).moves().forEach(move -> goals.merge(move.goal(), 1, Integer::sum));
             } catch (AssertionError | RuntimeException e) {

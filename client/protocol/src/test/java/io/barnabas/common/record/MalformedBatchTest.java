@@ -15,6 +15,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -121,8 +122,21 @@ class MalformedBatchTest {
             value = CompressionType.class,
             names = {"GZIP", "LZ4", "ZSTD", "SNAPPY"})
     void shouldWalkABombInBoundedMemory(CompressionType type) {
-        // Given: one record with a value of 300 MB of zeros, a batch of a fraction of that
-        RecordBatch bomb = bomb(type, 300 << 20);
+        assertWalksInBoundedMemory(type, 30 << 20);
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @EnumSource(
+            value = CompressionType.class,
+            names = {"GZIP", "LZ4", "ZSTD", "SNAPPY"})
+    void shouldWalkALargerBombInBoundedMemory(CompressionType type) {
+        assertWalksInBoundedMemory(type, 300 << 20);
+    }
+
+    private static void assertWalksInBoundedMemory(CompressionType type, int valueBytes) {
+        // Given: one record whose value is all zeros, in a batch of a fraction of its size
+        RecordBatch bomb = bomb(type, valueBytes);
         walk(bomb);
 
         // When

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -230,6 +231,7 @@ class JsonSchemaTest {
     }
 
     @Test
+    @Tag("thorough")
     void shouldCompareOrdinarySchemasOfTheLargestSize() throws InvalidSchemaException {
         String text = "{'properties':{" + repeat(110_000, i -> "'p" + i + "':{'type':['string','null']}") + "}}";
         JsonSchema large = parseQuoted(text);
@@ -240,14 +242,24 @@ class JsonSchemaTest {
     }
 
     @Test
+    void shouldGiveUpOnLargeHostileSchemas() throws InvalidSchemaException {
+        assertGivesUp(10_000, 4_500, 3_000);
+    }
+
+    @Test
+    @Tag("thorough")
     void shouldGiveUpOnHostileSchemasOfTheLargestSize() throws InvalidSchemaException {
-        JsonSchema rising = parseQuoted("{'oneOf':[" + repeat(200_000, i -> "{'maximum':" + i + "}") + "]}");
+        assertGivesUp(200_000, 90_000, 60_000);
+    }
+
+    private static void assertGivesUp(int branches, int depth, int tags) throws InvalidSchemaException {
+        JsonSchema rising = parseQuoted("{'oneOf':[" + repeat(branches, i -> "{'maximum':" + i + "}") + "]}");
         JsonSchema falling =
-                parseQuoted("{'oneOf':[" + repeat(200_000, i -> "{'maximum':" + (199_999 - i) + "}") + "]}");
-        String nested = "{'$ref':'#/0'," + repeat(90_000, i -> "'" + i + "':{'anyOf':[{'$ref':'#/" + (i + 1) + "'}]}")
-                + ",'90000':{}}";
+                parseQuoted("{'oneOf':[" + repeat(branches, i -> "{'maximum':" + (branches - 1 - i) + "}") + "]}");
+        String nested = "{'$ref':'#/0'," + repeat(depth, i -> "'" + i + "':{'anyOf':[{'$ref':'#/" + (i + 1) + "'}]}")
+                + ",'" + depth + "':{}}";
         JsonSchema longPaths = parseQuoted(("{'properties':{'" + "n".repeat(40_000) + "':").repeat(50)
-                + "{'properties':{" + repeat(60_000, i -> "'" + i + "':{'confluent:tags':['a']}") + "}}".repeat(51));
+                + "{'properties':{" + repeat(tags, i -> "'" + i + "':{'confluent:tags':['a']}") + "}}".repeat(51));
 
         assertTimeoutPreemptively(HANG, () -> {
             assertTrue(rising.reasonsAgainstReading(falling).get(0).contains("cannot be compared"));

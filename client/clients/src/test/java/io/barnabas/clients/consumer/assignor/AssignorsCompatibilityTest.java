@@ -21,10 +21,12 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscrip
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares our assignors with Kafka's over random histories of groups. The result must not depend on which one leads. */
 class AssignorsCompatibilityTest {
+    private static final int FIRST_GROUPS = 80;
     private static final int GROUPS = 400;
     private static final int REBALANCES = 8;
 
@@ -33,28 +35,49 @@ class AssignorsCompatibilityTest {
 
     @Test
     void shouldShareOutAsKafkasRangeAssignor() {
-        compare(RangeAssignor::new, org.apache.kafka.clients.consumer.RangeAssignor::new);
+        compare(0, GROUPS, RangeAssignor::new, org.apache.kafka.clients.consumer.RangeAssignor::new);
     }
 
     @Test
     void shouldShareOutAsKafkasRoundRobinAssignor() {
-        compare(RoundRobinAssignor::new, org.apache.kafka.clients.consumer.RoundRobinAssignor::new);
+        compare(0, GROUPS, RoundRobinAssignor::new, org.apache.kafka.clients.consumer.RoundRobinAssignor::new);
     }
 
     @Test
     void shouldShareOutAsKafkasStickyAssignor() {
-        compare(StickyAssignor::new, org.apache.kafka.clients.consumer.StickyAssignor::new);
+        compareSticky(0, FIRST_GROUPS);
     }
 
     @Test
     void shouldShareOutAsKafkasCooperativeStickyAssignor() {
-        compare(CooperativeStickyAssignor::new, org.apache.kafka.clients.consumer.CooperativeStickyAssignor::new);
+        compareCooperativeSticky(0, FIRST_GROUPS);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldShareOutAsKafkasStickyAssignorsInMoreGroups() {
+        compareSticky(FIRST_GROUPS, GROUPS);
+        compareCooperativeSticky(FIRST_GROUPS, GROUPS);
+    }
+
+    private static void compareSticky(int from, int to) {
+        compare(from, to, StickyAssignor::new, org.apache.kafka.clients.consumer.StickyAssignor::new);
+    }
+
+    private static void compareCooperativeSticky(int from, int to) {
+        compare(
+                from,
+                to,
+                CooperativeStickyAssignor::new,
+                org.apache.kafka.clients.consumer.CooperativeStickyAssignor::new);
     }
 
     private static void compare(
+            int from,
+            int to,
             Supplier<ConsumerPartitionAssignor> ours,
             Supplier<org.apache.kafka.clients.consumer.ConsumerPartitionAssignor> kafkas) {
-        for (int group = 0; group < GROUPS; group++) {
+        for (int group = from; group < to; group++) {
             long seed = 7919L * group;
             new Life(new Random(seed), "seed " + seed).compare(ours, kafkas);
         }
