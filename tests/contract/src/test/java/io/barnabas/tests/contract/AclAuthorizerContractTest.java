@@ -51,12 +51,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares Apache's authorizer with ours on one ZooKeeper. Each changes ACLs at random. Both must see the changes and make the
  * same decisions.
  */
+@ExtendWith(RootLocale.class)
 class AclAuthorizerContractTest {
     private static final int ROUNDS = 30;
     private static final int TIMEOUT_MS = 20_000;

@@ -14,6 +14,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.TopicConfigDef;
+import io.barnabas.tests.contract.RootLocale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Compares our definitions of the broker and topic keys with Apache Kafka's. */
+@ExtendWith(RootLocale.class)
 class ConfigDefContractTest {
     private static final List<String> WORDS = List.of(
             "",

@@ -9,6 +9,7 @@ import io.barnabas.server.config.ConfigChanges;
 import io.barnabas.server.config.ConfigOp;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
+import io.barnabas.tests.contract.RootLocale;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +23,14 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Compares how our KafkaConfig and Apache Kafka's read complete configurations. */
+@ExtendWith(RootLocale.class)
 class KafkaConfigContractTest {
     /** Each string has the settings other than zookeeper.connect, separated by semicolons. */
     @ParameterizedTest
