@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every log must equal the last leader's, byte for byte.
  */
 class DivergingReplicasTest {
+    private static final int FIRST_SEEDS = 15;
     private static final int SEEDS = Integer.getInteger("barnabas.replication.seeds", 60);
 
     @TempDir
@@ -32,7 +34,7 @@ class DivergingReplicasTest {
     /** Any replica may lead, as with unclean elections, and a kill may lose the unflushed tail. */
     @Test
     void shouldEndWithTheLeadersLogWhoeverLed() throws Exception {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < FIRST_SEEDS; seed++) {
             new History(seed, FetcherFixture.NEWEST, true).play();
         }
     }
@@ -40,7 +42,7 @@ class DivergingReplicasTest {
     /** The same with OffsetForLeaderEpoch, before inter.broker.protocol.version 2.7. */
     @Test
     void shouldEndWithTheLeadersLogInOldVersionsToo() throws Exception {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < FIRST_SEEDS; seed++) {
             new History(seed, FetcherFixture.OLD, true).play();
         }
     }
@@ -48,9 +50,20 @@ class DivergingReplicasTest {
     /** All replicas are in sync and disks lose nothing, so records below the high watermark must never be lost. */
     @Test
     void shouldNeverLoseWhatIsCommitted() throws Exception {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < FIRST_SEEDS; seed++) {
             new History(seed, FetcherFixture.NEWEST, false).play();
             new History(seed, FetcherFixture.OLD, false).play();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldKeepTheseRulesWithMoreSeeds() throws Exception {
+        for (long seed = FIRST_SEEDS; seed < SEEDS; seed++) {
+            for (boolean unclean : new boolean[] {true, false}) {
+                new History(seed, FetcherFixture.NEWEST, unclean).play();
+                new History(seed, FetcherFixture.OLD, unclean).play();
+            }
         }
     }
 

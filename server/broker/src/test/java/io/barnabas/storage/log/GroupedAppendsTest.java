@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches that are appended together have the same outcomes and leave the same files as batches appended one by one. */
 class GroupedAppendsTest {
+    private static final int FIRST_SEEDS = 12;
     private static final int SEEDS = 60;
     private static final int BATCHES = 150;
     private static final Map<String, String> CONFIG = Map.of(
@@ -28,7 +30,17 @@ class GroupedAppendsTest {
 
     @Test
     void shouldDoWhatSingleAppendsDo() throws IOException {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        compare(0, FIRST_SEEDS);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldDoWhatSingleAppendsDoWithMoreSeeds() throws IOException {
+        compare(FIRST_SEEDS, SEEDS);
+    }
+
+    private void compare(int from, int to) throws IOException {
+        for (int seed = from; seed < to; seed++) {
             LogFixture together = new LogFixture(root.resolve("together-" + seed));
             LogFixture alone = new LogFixture(root.resolve("alone-" + seed));
             UnifiedLog grouped = together.create(CONFIG);

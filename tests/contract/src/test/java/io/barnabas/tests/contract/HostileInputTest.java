@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,7 +76,9 @@ class HostileInputTest {
         int step = 1 + valid.length / 60;
         for (int at = 0; at < valid.length; at += 1 + random.nextInt(step)) {
             boolean cutWasRefused = read(type, version, Arrays.copyOf(valid, at), seed);
-            assertTrue(cutWasRefused, what(type, version, seed) + " was read though it was cut at " + at);
+            if (!cutWasRefused) {
+                fail(what(type, version, seed) + " was read though it was cut at " + at);
+            }
             byte[] flipped = valid.clone();
             flipped[at] ^= (byte) (1 << random.nextInt(8));
             read(type, version, flipped, seed);
@@ -113,16 +116,27 @@ class HostileInputTest {
     @ParameterizedTest
     @MethodSource("messages")
     void shouldTakeASmallMultipleOfMonotonousInput(Class<?> type) {
+        readMonotonous(type, OurMessages.create(type).highestSupportedVersion());
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @MethodSource("messages")
+    void shouldTakeASmallMultipleOfMonotonousInputInOlderVersions(Class<?> type) {
         ApiMessage sample = OurMessages.create(type);
+        for (short version = sample.lowestSupportedVersion(); version < sample.highestSupportedVersion(); version++) {
+            readMonotonous(type, version);
+        }
+    }
+
+    private static void readMonotonous(Class<?> type, short version) {
         byte[] bytes = new byte[1 << 18];
-        for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
-            for (int fill : new int[] {0, 1, 2, 0x7f, 0xff}) {
-                for (String start : STARTS) {
-                    Arrays.fill(bytes, (byte) fill);
-                    byte[] head = HexFormat.of().parseHex(start);
-                    System.arraycopy(head, 0, bytes, 0, head.length);
-                    multiple(type, version, bytes);
-                }
+        for (int fill : new int[] {0, 1, 2, 0x7f, 0xff}) {
+            for (String start : STARTS) {
+                Arrays.fill(bytes, (byte) fill);
+                byte[] head = HexFormat.of().parseHex(start);
+                System.arraycopy(head, 0, bytes, 0, head.length);
+                multiple(type, version, bytes);
             }
         }
     }
