@@ -4,8 +4,10 @@ import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /** Timers that the test fires. */
@@ -14,25 +16,28 @@ public final class ManualTimer implements CoordinatorTimer {
 
     public final Map<String, Entry> entries = new TreeMap<>();
     public long nowMs = 1_000_000L;
+    private final NavigableSet<Entry> byDueTime =
+            new TreeSet<>(Comparator.comparingLong(Entry::dueMs).thenComparingLong(Entry::sequence));
     private long sequence;
 
     @Override
     public void schedule(String key, long delayMs, LongFunction<CoordinatorResult> event) {
-        entries.put(key, new Entry(key, nowMs + delayMs, sequence++, event));
+        cancel(key);
+        Entry entry = new Entry(key, nowMs + delayMs, sequence++, event);
+        entries.put(key, entry);
+        byDueTime.add(entry);
     }
 
     @Override
     public void cancel(String key) {
-        entries.remove(key);
+        Optional.ofNullable(entries.remove(key)).ifPresent(byDueTime::remove);
     }
 
     /** Takes the timer that is due first, up to that time. */
     Optional<Entry> takeDue(long untilMs) {
-        Optional<Entry> first = entries.values().stream()
-                .filter(entry -> entry.dueMs <= untilMs)
-                .min(Comparator.comparingLong(Entry::dueMs).thenComparingLong(Entry::sequence));
+        Optional<Entry> first = byDueTime.stream().findFirst().filter(entry -> entry.dueMs <= untilMs);
         first.ifPresent(entry -> {
-            entries.remove(entry.key);
+            cancel(entry.key);
             nowMs = Math.max(nowMs, entry.dueMs);
         });
         return first;
