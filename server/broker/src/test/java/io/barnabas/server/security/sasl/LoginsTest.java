@@ -44,6 +44,7 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.keys.HmacKey;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,8 +56,17 @@ class LoginsTest {
     private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;";
     private static final String REMOTE_KEYS = "sasl.oauthbearer.jwks.endpoint.url=https://127.0.0.1/keys";
 
+    /** The provider's key. The tests share it, because generating one takes about a second. */
+    private static RsaJsonWebKey key;
+
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void generateKey() throws Exception {
+        key = RsaJwkGenerator.generateJwk(2048);
+        key.setKeyId("key");
+    }
 
     private static SaslServerAuthenticator server(String mechanism, String jaas, String... settings) {
         Map<String, String> all = new HashMap<>(Map.of(
@@ -153,8 +163,6 @@ class LoginsTest {
     @Test
     void shouldAcceptOnlyTokensThatTheProviderHasSigned() throws Exception {
         // Given
-        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
-        key.setKeyId("key");
         RsaJsonWebKey other = RsaJwkGenerator.generateJwk(2048);
         Path keys =
                 Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson(), StandardCharsets.UTF_8);
@@ -178,8 +186,6 @@ class LoginsTest {
     @Test
     void shouldRefuseATokenWithAnAudienceIfNoneIsExpected() throws Exception {
         // Given
-        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
-        key.setKeyId("key");
         Path keys = Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson());
         String setting = "sasl.oauthbearer.jwks.endpoint.url=" + keys.toUri();
         String foreign = token(key, "another-service", 10);
@@ -191,8 +197,6 @@ class LoginsTest {
     @Test
     void shouldAcceptOnlyTheExpectedIssuer() throws Exception {
         // Given
-        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
-        key.setKeyId("key");
         Path file = Files.writeString(folder.resolve("keys.json"), new JsonWebKeySet(key).toJson());
         String keys = "sasl.oauthbearer.jwks.endpoint.url=" + file.toUri();
         String issuer = "sasl.oauthbearer.expected.issuer=";
@@ -205,8 +209,6 @@ class LoginsTest {
     @Test
     void shouldFetchKeysWithTheTrustStoreInTheJaasOptions() throws Exception {
         // Given a provider with a private CA
-        RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
-        key.setKeyId("key");
         TestCertificates authority = new TestCertificates(folder).issue("provider", "CN=provider", "127.0.0.1");
         HttpsServer provider = provider(authority.keyStore("provider", Format.PKCS12), new JsonWebKeySet(key).toJson());
         try {
