@@ -32,13 +32,31 @@ final class Cleaners {
             List<SimBroker> brokers = cluster.brokers();
             SimBroker broker = brokers.get(random.nextInt(brokers.size()));
             if (broker.isServing()) {
-                clean(broker);
+                clean(broker, 1 + random.nextInt(3));
             }
             start();
         });
     }
 
-    private void clean(SimBroker broker) {
+    /**
+     * Lets {@code delete.retention.ms} pass between two full cleanings on every broker. The first sets the delete horizons, and the
+     * second drops the tombstones. All replicas must be in sync, or they would miss these.
+     */
+    void dropTombstones(long retentionMs) {
+        cleanFully();
+        queue.note("delete.retention.ms passes");
+        queue.cleanerTime().step(retentionMs);
+        cleanFully();
+    }
+
+    private void cleanFully() {
+        for (SimBroker broker : cluster.brokers()) {
+            broker.makeLogsDirty();
+            clean(broker, broker.logs().open().size());
+        }
+    }
+
+    private void clean(SimBroker broker, int maxLogs) {
         Map<WatchedLog, LogSegment> firstSegments = new LinkedHashMap<>();
         for (WatchedLog log : broker.logs().open()) {
             if (log.real().config().compact()) {
@@ -46,7 +64,7 @@ final class Cleaners {
                 firstSegments.put(log, log.real().logSegments().get(0));
             }
         }
-        for (int logs = 1 + random.nextInt(3); logs > 0 && broker.isAlive(); logs--) {
+        for (int logs = maxLogs; logs > 0 && broker.isAlive(); logs--) {
             broker.cleanOnce();
         }
         // Every cleaning replaces the first segment.

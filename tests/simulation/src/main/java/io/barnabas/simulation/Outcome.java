@@ -13,6 +13,8 @@ import java.util.Map;
  * @param commits offsets committed
  * @param transactions transactions that were committed
  * @param storeRequests reads and writes that all brokers together asked of ZooKeeper
+ * @param droppedTombstones tombstones that compaction has dropped, and with them their keys
+ * @param partitions all that have existed
  * @param forgiven partitions that were allowed to lose records, since too many disks lost them at once
  * @param balancer how often each case of the balancer has occurred; empty for a seed without it
  * @param protection the same for encryption and erasure
@@ -26,13 +28,15 @@ public record Outcome(
         long commits,
         long transactions,
         long storeRequests,
+        int droppedTombstones,
+        int partitions,
         int forgiven,
         Map<String, Integer> balancer,
         Map<String, Integer> protection) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d forgiven%s%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d tombstones dropped, %d of %d partitions forgiven%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -41,7 +45,9 @@ public record Outcome(
                 commits,
                 transactions,
                 storeRequests,
+                droppedTombstones,
                 forgiven,
+                partitions,
                 balancer.isEmpty() ? "" : ", balancer " + balancer,
                 protection.isEmpty() ? "" : ", protection " + protection);
     }

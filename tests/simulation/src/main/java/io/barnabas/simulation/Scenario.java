@@ -41,6 +41,7 @@ public final class Scenario {
     private final boolean transactional;
     private final boolean hasMembers;
     private final boolean hasShareGroup;
+    private final boolean keepsTombstones;
     private final BalancerCast balancer;
     private final ProtectionCast protection;
     private Cast cast;
@@ -62,7 +63,8 @@ public final class Scenario {
         }
         boolean balances = Math.floorMod(seed, 1_000L) >= FIRST_BALANCER_SEED;
         boolean protects = Math.floorMod(seed, 1_000L) >= (balances ? FIRST_SEED_WITH_BOTH : FIRST_PROTECTION_SEED);
-        if (hasMembers || balances || protects) {
+        this.keepsTombstones = hasMembers || balances || protects;
+        if (keepsTombstones) {
             // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
         }
@@ -97,7 +99,8 @@ public final class Scenario {
             begin();
             Faults faults =
                     new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0);
-            new Cleaners(cluster, hooks, 100 + random.nextInt(1_500)).start();
+            Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
+            cleaners.start();
             if (balancer != null) {
                 balancer.start(faults);
             }
@@ -128,6 +131,11 @@ public final class Scenario {
                 recover();
             }
             cast.audit();
+            if (keepsTombstones) {
+                cleaners.dropTombstones(RECOVERY_LIMIT_MS);
+                restartAll();
+                cast.audit();
+            }
             queue.note("everything is well again");
         } catch (RuntimeException e) {
             throw new SimulationFailure(seed, cluster, e);
@@ -141,6 +149,8 @@ public final class Scenario {
                 cluster.witness().commits(),
                 cluster.transactions().committed(),
                 cluster.zooKeeper().server().requests(),
+                cluster.histories().droppedTombstones(),
+                cluster.histories().partitions(),
                 cluster.histories().forgiven(),
                 balancer == null ? Map.of() : balancer.counts(),
                 protection == null ? Map.of() : protection.counts());
@@ -152,6 +162,14 @@ public final class Scenario {
             return List.of("orders", "events", "idle");
         }
         return hasShareGroup ? List.of("events", "table") : List.of("events", "table", "results");
+    }
+
+    /** Makes the coordinators load their state from the logs as they are now. */
+    private void restartAll() {
+        queue.note("all brokers restart");
+        cluster.brokers().forEach(SimBroker::kill);
+        cluster.brokers().forEach(SimBroker::start);
+        recover();
     }
 
     private void recover() {

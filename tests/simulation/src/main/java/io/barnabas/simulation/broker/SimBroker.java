@@ -31,6 +31,7 @@ import io.barnabas.server.security.AuthorizerLogger;
 import io.barnabas.simulation.disk.SimDisk;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
+import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.store.SimSession;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
@@ -444,5 +445,13 @@ public final class SimBroker {
     /** Lets the log cleaner compact the dirtiest log, if one is due. */
     public void cleanOnce() {
         storage.cleanOnce();
+    }
+
+    /** Makes all records of the compacted logs due for compaction. */
+    public void makeLogsDirty() {
+        logs.open().stream()
+                .map(WatchedLog::real)
+                .filter(log -> log.config().compact())
+                .forEach(storage::makeDirty);
     }
 }

@@ -12,16 +12,19 @@ import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimProcess;
-import io.barnabas.simulation.world.SimTime;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogEnvironment;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.SegmentReplacement;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogCleaner;
+import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.space.FileDescriptors;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +77,8 @@ final class SimStorage {
     /** Starts the recovery. It runs while the broker registers. */
     void start() throws IOException {
         manager.startLoading(overrides);
-        // The rule about tombstones counts in the world's time. The cleaner has no thread: see cleanOnce().
-        cleaner = new LogCleaner(LogSettings.cleaner(config), manager, id -> scheduler, new SimTime(queue, 0, 0));
+        // The cleaner has no thread: see cleanOnce().
+        cleaner = new LogCleaner(LogSettings.cleaner(config), manager, id -> scheduler, queue.cleanerTime());
         manager.useCleaning(cleaner);
     }
 
@@ -97,6 +100,19 @@ final class SimStorage {
         if (!cleaner.uncleanablePartitions().isEmpty() && !hasOfflineDirectory()) {
             throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());
         }
+    }
+
+    /** Makes all records of a log due for compaction, also those that are clean or in the active segment. */
+    void makeDirty(UnifiedLog log) {
+        LogSegment active = log.logSegments().get(log.numberOfSegments() - 1);
+        if (active.size() > 0) {
+            try (SegmentReplacement replacement = log.replacements().begin()) {
+                replacement.rollIfActive(active);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        cleaner.forget(log.topicPartition(), log.logDir());
     }
 
     /** Its tasks start late. After the end of the process they run at once, because the shutdown waits for them. */

@@ -48,7 +48,7 @@ public final class Checker {
                 new InSyncMeansComplete(histories),
                 new ProducersInOrder(histories),
                 new ControllersAreFenced(histories)));
-        this.compacted = new CompactedKeepsTheNewest(histories, queue::nowMs);
+        this.compacted = new CompactedKeepsTheNewest(histories, queue.cleanerTime()::milliseconds);
         invariants.add(compacted);
         this.standbys = new StandbysKnowTheStore(histories);
         invariants.add(standbys);
@@ -205,7 +205,7 @@ public final class Checker {
             if (batch.baseOffset() >= history.committedEnd()) {
                 StoredBatch original = history.beforeErasure(batch);
                 history.committed.add(original);
-                history.committedAtMs.add(queue.nowMs());
+                history.committedAtMs.add(queue.cleanerTime().milliseconds());
                 invariants.forEach(invariant -> invariant.onCommitted(history, original));
             } else {
                 committedNeverChanges.compare(replica, batch);

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * gone.
  */
 public final class CompactedKeepsTheNewest extends Invariant {
-    /** delete.retention.ms of all compacted topics, in the simulated world's time. */
+    /** delete.retention.ms of all compacted topics, on the clock of the cleaners. */
     public static final long DELETE_RETENTION_MS = 8_000;
 
     private final LongSupplier nowMs;
@@ -27,7 +27,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
     /** The newest record of a key, and when it was committed. */
     private record Newest(Record record, long committedAtMs) {}
 
-    /** @param nowMs the simulated world's time */
+    /** @param nowMs the clock of the cleaners */
     CompactedKeepsTheNewest(Histories histories, LongSupplier nowMs) {
         super(histories);
         this.nowMs = nowMs;
@@ -78,6 +78,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
                         + (record.hasValue() ? "value" : "tombstone") + " of a key, at offset " + record.offset()
                         + "; it ends at " + log.endOffset());
             }
+            history.droppedTombstones.add(record.offset());
         });
     }
 

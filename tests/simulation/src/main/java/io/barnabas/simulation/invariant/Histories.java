@@ -63,6 +63,18 @@ public final class Histories {
         return forgiven;
     }
 
+    /** Returns the number of partitions so far, also those of deleted topics. */
+    public int partitions() {
+        return partitions.size();
+    }
+
+    /** Returns the number of tombstones that compaction has dropped, and with them their keys. */
+    public int droppedTombstones() {
+        return all().stream()
+                .mapToInt(history -> history.droppedTombstones.size())
+                .sum();
+    }
+
     PartitionHistory of(Uuid topicId, TopicPartition partition) {
         return partitions.computeIfAbsent(
                 topicId + "/" + partition.partition(), key -> new PartitionHistory(topicId, partition));

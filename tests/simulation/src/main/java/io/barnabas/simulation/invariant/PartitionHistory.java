@@ -20,12 +20,15 @@ public final class PartitionHistory {
     /** Everything that was ever below the high watermark of any replica. */
     final List<StoredBatch> committed = new ArrayList<>();
 
-    /** When each of these was committed, milliseconds of the simulated world. */
+    /** When each of these was committed, milliseconds on the clock of the cleaners. */
     final List<Long> committedAtMs = new ArrayList<>();
 
     final TreeMap<Integer, Integer> leaders = new TreeMap<>();
     final ProducerSequences sequences = new ProducerSequences();
     final TransactionSpans transactions = new TransactionSpans();
+
+    /** The offsets of the tombstones that a replica has dropped while they were the newest record of their key. */
+    final Set<Long> droppedTombstones = new HashSet<>();
 
     /** The erasures that were stored. */
     final List<ErasedKeys> erasures = new ArrayList<>();

@@ -17,6 +17,7 @@ public final class EventQueue {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Deque<String> recent = new ArrayDeque<>();
     private final Random random;
+    private final SimTime cleanerTime = new SimTime(this, 0, 0);
     private long nowNs;
     private long created;
     private long happened;
@@ -84,6 +85,11 @@ public final class EventQueue {
 
     public long nowMs() {
         return nowNs / 1_000_000;
+    }
+
+    /** The clock of all log cleaners, and of the rule about tombstones. It can jump without affecting any time-out. */
+    public SimTime cleanerTime() {
+        return cleanerTime;
     }
 
     /** How many events have happened. */
