@@ -13,6 +13,7 @@ import java.util.Map;
  * @param commits offsets committed
  * @param transactions transactions that were committed
  * @param storeRequests reads and writes that all brokers together asked of ZooKeeper
+ * @param starts processes of brokers
  * @param droppedTombstones tombstones that compaction has dropped, and with them their keys
  * @param partitions all that have existed
  * @param forgiven partitions that were allowed to lose records, since too many disks lost them at once
@@ -28,6 +29,7 @@ public record Outcome(
         long commits,
         long transactions,
         long storeRequests,
+        int starts,
         int droppedTombstones,
         int partitions,
         int forgiven,
@@ -36,7 +38,7 @@ public record Outcome(
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d tombstones dropped, %d of %d partitions forgiven%s%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -45,6 +47,7 @@ public record Outcome(
                 commits,
                 transactions,
                 storeRequests,
+                starts,
                 droppedTombstones,
                 forgiven,
                 partitions,

@@ -149,6 +149,7 @@ public final class Scenario {
                 cluster.witness().commits(),
                 cluster.transactions().committed(),
                 cluster.zooKeeper().server().requests(),
+                cluster.brokers().stream().mapToInt(SimBroker::lives).sum(),
                 cluster.histories().droppedTombstones(),
                 cluster.histories().partitions(),
                 cluster.histories().forgiven(),

@@ -18,14 +18,16 @@ import io.barnabas.simulation.client.SimLoad.Kind;
 import io.barnabas.simulation.client.SimOperator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the balancer under faults, together with an operator. -Dsimulation.seeds sets 25 times the number of runs. */
 class BalancerTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 25;
-    private static final long MAX_SEEDS = 40;
+    private static final long FIRST_STAGE_SEEDS = 4;
+    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 40;
+    private static final int MAX_FORGIVEN_PERCENT = 20;
     private static final long FIRST = Scenario.FIRST_BALANCER_SEED;
     private static final List<String> CASES = List.of(
             "completed moves",
@@ -40,17 +42,35 @@ class BalancerTest {
     }
 
     @Test
-    void shouldKeepItsRulesInAllCasesThatMatter() {
-        // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
-        Map<String, Integer> cases = new TreeMap<>();
-        for (long run = 0; run < SEEDS || run < MAX_SEEDS && !cases.keySet().containsAll(CASES); run++) {
-            Outcome outcome = play(run / (1_000 - FIRST) * 1_000 + FIRST + run % (1_000 - FIRST));
-            outcome.balancer().forEach((name, count) -> cases.merge(name, count, Integer::sum));
-            assertTrue(1_000 * outcome.storeRequests() / outcome.simulatedMs() < 200, outcome::toString);
+    void shouldKeepItsRulesWithEachSetOfClients() {
+        // When
+        Runs runs = new Runs();
+        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+            Runs.assertFewStoreRequests(runs.play(FIRST + run));
         }
 
         // Then
-        assertTrue(cases.keySet().containsAll(CASES), cases::toString);
+        runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
+        runs.assertTombstonesDropped(seed -> true);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldKeepItsRulesInAllCasesThatMatter() {
+        // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
+        Runs runs = new Runs();
+        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
+            Runs.assertFewStoreRequests(runs.play(run / (1_000 - FIRST) * 1_000 + FIRST + run % (1_000 - FIRST)));
+        }
+
+        // Then
+        assertTrue(hasAllCases(runs), () -> runs.cases(Outcome::balancer).toString());
+        runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
+        runs.assertTombstonesDropped(seed -> true);
+    }
+
+    private static boolean hasAllCases(Runs runs) {
+        return runs.cases(Outcome::balancer).keySet().containsAll(CASES);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barnabas.simulation;
 
 import static io.barnabas.simulation.Mutations.handler;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.AssertionFailedError;
 
 /** Violates each invariant on purpose and checks that the simulation detects it. */
 class MutationsTest {
@@ -286,6 +288,36 @@ class MutationsTest {
         expect("OneOwnerPerGeneration", handler(ApiKeys.SYNC_GROUP, request -> ((SyncGroupRequestData) request)
                 .assignments()
                 .forEach(assignment -> assignment.setAssignment(same))));
+    }
+
+    @Test
+    void shouldNoticeABrokerThatPollsTheStoreWithoutAPause() {
+        // Given a broker that starts to poll when it first writes the state of a partition
+        Hooks hooks = new Hooks() {
+            private boolean polls;
+
+            @Override
+            public MetadataStore store(int brokerId, MetadataStore store) {
+                UnaryOperator<List<Write>> startPolling = writes -> {
+                    if (!polls && writes.stream().anyMatch(write -> write.path().endsWith("/state"))) {
+                        polls = true;
+                        poll(store);
+                    }
+                    return writes;
+                };
+                return new BrokenStore(store, startPolling, (path, data) -> data);
+            }
+        };
+
+        // When
+        Outcome outcome = new Scenario(1, hooks, true).play();
+
+        // Then
+        assertThrows(AssertionFailedError.class, () -> Runs.assertFewStoreRequests(outcome));
+    }
+
+    private static void poll(MetadataStore store) {
+        store.exists("/", null).thenRun(() -> poll(store));
     }
 
     @Test

@@ -7,14 +7,15 @@ import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.simulation.broker.Hooks;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs encryption and erasure under faults. -Dsimulation.seeds sets 20 times the number of runs. */
 class ProtectionTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 20;
-    private static final long MAX_SEEDS = 40;
+    private static final long FIRST_STAGE_SEEDS = 4;
+    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 40;
+    private static final int MAX_FORGIVEN_PERCENT = 10;
     private static final long FIRST = Scenario.FIRST_PROTECTION_SEED;
     private static final long PER_THOUSAND = Scenario.FIRST_BALANCER_SEED - FIRST;
     private static final List<String> CASES = List.of(
@@ -36,17 +37,35 @@ class ProtectionTest {
     }
 
     @Test
-    void shouldKeepItsRulesInAllCasesThatMatter() {
-        // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
-        Map<String, Integer> cases = new TreeMap<>();
-        for (long run = 0; run < SEEDS || run < MAX_SEEDS && !cases.keySet().containsAll(CASES); run++) {
-            play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND)
-                    .protection()
-                    .forEach((name, count) -> cases.merge(name, count, Integer::sum));
+    void shouldKeepItsRulesWithEachSetOfClients() {
+        // When
+        Runs runs = new Runs();
+        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+            runs.play(FIRST + run);
         }
 
         // Then
-        assertTrue(cases.keySet().containsAll(CASES), cases::toString);
+        runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
+        runs.assertTombstonesDropped(seed -> true);
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldKeepItsRulesInAllCasesThatMatter() {
+        // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
+        Runs runs = new Runs();
+        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
+            runs.play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND);
+        }
+
+        // Then
+        assertTrue(hasAllCases(runs), () -> runs.cases(Outcome::protection).toString());
+        runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
+        runs.assertTombstonesDropped(seed -> true);
+    }
+
+    private static boolean hasAllCases(Runs runs) {
+        return runs.cases(Outcome::protection).keySet().containsAll(CASES);
     }
 
     @Test

@@ -3,12 +3,14 @@ package io.barnabas.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.barnabas.simulation.broker.Hooks;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -17,27 +19,56 @@ class SimulationTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200);
     private static final long OLD_PROTOCOL_SEEDS = SEEDS / 5;
 
+    /** The first stage has each of the four sets of clients three times, and clusters of three, four and five brokers. */
+    private static final long FIRST_STAGE_SEEDS = 14;
+
+    /** One without transactions, and one with them. */
+    private static final long FIRST_STAGE_OLD_PROTOCOL_SEEDS = 2;
+
+    /** Twice the usual share. */
+    private static final int MAX_FORGIVEN_PERCENT = 3;
+
     private static Outcome play(long seed) {
         return new Scenario(seed, Hooks.NONE, false).play();
     }
 
     @TestFactory
     Stream<DynamicTest> shouldKeepItsPromisesUnderFaults() {
-        return LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                    Outcome outcome = play(seed);
-                    // The limit is more than twice the rate of the busiest run.
-                    // Leaking watches cause thousands per second.
-                    long storeRequestsPerSecond = 1_000 * outcome.storeRequests() / outcome.simulatedMs();
-                    assertTrue(storeRequestsPerSecond < 200, outcome::toString);
-                }));
+        return underFaults(1, FIRST_STAGE_SEEDS);
+    }
+
+    @TestFactory
+    @Tag("thorough")
+    Stream<DynamicTest> shouldKeepItsPromisesUnderFaultsWithMoreSeeds() {
+        return underFaults(FIRST_STAGE_SEEDS + 1, SEEDS);
+    }
+
+    private static Stream<DynamicTest> underFaults(long first, long last) {
+        Runs runs = new Runs();
+        Stream<DynamicTest> seeds = LongStream.rangeClosed(first, last)
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> Runs.assertFewStoreRequests(runs.play(seed))));
+        return Stream.concat(seeds, Stream.of(dynamicTest("all seeds together", () -> {
+            runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
+            // These seeds have consumers of KIP-848.
+            runs.assertTombstonesDropped(seed -> seed % 4 == 3);
+        })));
     }
 
     /** As during an upgrade, when inter.broker.protocol.version is still an old one. */
     @TestFactory
     Stream<DynamicTest> shouldKeepItsPromisesWithOldProtocols() {
-        return Stream.of("2.8", "3.4").flatMap(protocol -> LongStream.rangeClosed(1, OLD_PROTOCOL_SEEDS)
-                .mapToObj(seed -> DynamicTest.dynamicTest("protocol " + protocol + ", seed " + seed, () -> {
+        return withOldProtocols(1, FIRST_STAGE_OLD_PROTOCOL_SEEDS);
+    }
+
+    @TestFactory
+    @Tag("thorough")
+    Stream<DynamicTest> shouldKeepItsPromisesWithOldProtocolsAndMoreSeeds() {
+        return withOldProtocols(FIRST_STAGE_OLD_PROTOCOL_SEEDS + 1, OLD_PROTOCOL_SEEDS);
+    }
+
+    private static Stream<DynamicTest> withOldProtocols(long first, long last) {
+        return Stream.of("2.8", "3.4").flatMap(protocol -> LongStream.rangeClosed(first, last)
+                .mapToObj(seed -> dynamicTest("protocol " + protocol + ", seed " + seed, () -> {
                     Hooks hooks = new Hooks() {
                         @Override
                         public Map<String, String> settings() {

@@ -164,6 +164,11 @@ public final class SimBroker {
         return process;
     }
 
+    /** The number of processes so far. */
+    public int lives() {
+        return lives;
+    }
+
     /** Returns the epoch of the current registration. */
     public long brokerEpoch() {
         return coordination.brokerEpoch();

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class LogCrashTest {
     private static final long SEEDS = 5 * Long.getLong("simulation.seeds", 200);
+    private static final long FIRST_STAGE_SEEDS = 60;
     private static final int LIVES = 10;
     private static final Uuid TOPIC_ID = new Uuid(1, 2);
     private static final KafkaConfig CONFIG = KafkaConfig.of(Map.of(
@@ -57,7 +59,17 @@ class LogCrashTest {
 
     @TestFactory
     Stream<DynamicTest> shouldRecoverExactlyWhatIsIntact() {
-        return LongStream.rangeClosed(1, SEEDS)
+        return crashes(1, FIRST_STAGE_SEEDS);
+    }
+
+    @TestFactory
+    @Tag("thorough")
+    Stream<DynamicTest> shouldRecoverExactlyWhatIsIntactWithMoreSeeds() {
+        return crashes(FIRST_STAGE_SEEDS + 1, SEEDS);
+    }
+
+    private static Stream<DynamicTest> crashes(long first, long last) {
+        return LongStream.rangeClosed(first, last)
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Machine(seed).play()));
     }
 
