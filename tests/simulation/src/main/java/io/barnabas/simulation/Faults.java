@@ -28,6 +28,7 @@ final class Faults {
     private final List<Integer> nodes = new ArrayList<>();
     private final int paceMs;
     private final boolean powerFails;
+    private final Focus focus;
     private boolean stopped;
 
     /**
@@ -36,17 +37,24 @@ final class Faults {
      * @param paceMs mean pause between two faults, milliseconds
      * @param powerFails whether machines may lose what they have not flushed
      */
-    Faults(SimulatedCluster cluster, SimAdmin admin, List<Integer> clientNodes, int paceMs, boolean powerFails) {
+    Faults(
+            SimulatedCluster cluster,
+            SimAdmin admin,
+            List<Integer> clientNodes,
+            int paceMs,
+            boolean powerFails,
+            Focus focus) {
         this.cluster = cluster;
         this.admin = admin;
         this.queue = cluster.queue();
         this.network = cluster.network();
-        this.lateRequests = new LateRequests(network);
+        this.lateRequests = new LateRequests(network, focus == Focus.LATE_REQUESTS);
         this.diskFaults = new DiskFaults(queue);
         this.random = queue.random();
         this.brokers = cluster.brokers();
         this.paceMs = paceMs;
-        this.powerFails = powerFails;
+        this.powerFails = powerFails || focus == Focus.LAST_REPLICA;
+        this.focus = focus;
         brokers.forEach(broker -> nodes.add(broker.id()));
         nodes.addAll(clientNodes);
     }
@@ -88,6 +96,15 @@ final class Faults {
     }
 
     private void strike(SimBroker broker) {
+        switch (focus) {
+            case ALL -> strikeAny(broker);
+            case APPEND_ERRORS -> breakAppends(broker);
+            case LAST_REPLICA -> strikeLast(broker);
+            case LATE_REQUESTS -> {}
+        }
+    }
+
+    private void strikeAny(SimBroker broker) {
         switch (random.nextInt(24)) {
             case 0, 1, 2 -> kill(broker);
             case 3 -> losePower(broker);

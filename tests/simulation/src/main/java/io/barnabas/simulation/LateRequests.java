@@ -33,11 +33,14 @@ final class LateRequests {
 
     private final SimNetwork network;
     private final EventQueue queue;
+    private final boolean often;
     private final List<SimConnection> stalled = new ArrayList<>();
 
-    LateRequests(SimNetwork network) {
+    /** @param often whether far more batches of transactions stall */
+    LateRequests(SimNetwork network, boolean often) {
         this.network = network;
         this.queue = network.queue();
+        this.often = often;
     }
 
     void start() {
@@ -77,6 +80,9 @@ final class LateRequests {
                 request.topicData().get(0).partitionData().get(0).records();
         boolean continues =
                 request.transactionalId() != null && records.firstBatch().baseSequence() > 0;
+        if (often) {
+            return continues && queue.random().nextBoolean();
+        }
         return queue.random().nextInt(continues ? STALLS_IN_TRANSACTION_ONE_IN : STALLS_ONE_IN) == 0;
     }
 

@@ -95,10 +95,14 @@ public final class Scenario {
      * @throws SimulationFailure when a rule is broken
      */
     public Outcome play() {
+        return play(Focus.ALL);
+    }
+
+    Outcome play(Focus focus) {
         try {
             begin();
-            Faults faults =
-                    new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0);
+            Faults faults = new Faults(
+                    cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
             Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
             cleaners.start();
             if (balancer != null) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Puts faults back that the append path once had, and checks that a seed of the default build detects each. */
+/** Puts faults back that the append path once had, and checks that the simulation detects each. */
 class AppendMutationsTest {
     @Test
     void shouldNoticeTransactionsThatAreNotVerified() {
@@ -31,7 +31,7 @@ class AppendMutationsTest {
 
     @Test
     void shouldNoticeALateBatchThatIsCheckedBeforeTheMarkerOfItsGroupIsWritten() {
-        Mutations.expect("TransactionsAreVerified", new GroupIsCheckedFirst(), 110);
+        Mutations.expect("TransactionsAreVerified", new GroupIsCheckedFirst(), Focus.LATE_REQUESTS, 2, 4);
     }
 
     /**
@@ -85,7 +85,7 @@ class AppendMutationsTest {
 
     @Test
     void shouldNoticeAnErrorThatLeavesAPartitionsEvent() {
-        Mutations.expect("ErrorsAreContained", Mutations.log("", log -> new BrokenLog(log) {
+        Hooks hooks = Mutations.log("", log -> new BrokenLog(log) {
             @Override
             public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
                 try {
@@ -95,7 +95,8 @@ class AppendMutationsTest {
                     throw AppendMutationsTest.<RuntimeException>disguised(new Throwable(e));
                 }
             }
-        }));
+        });
+        Mutations.expect("ErrorsAreContained", hooks, Focus.APPEND_ERRORS, 1, 1);
     }
 
     @SuppressWarnings("unchecked")
@@ -105,7 +106,7 @@ class AppendMutationsTest {
 
     @Test
     void shouldNoticeAPartitionThatAnswersNoProducerAfterAnError() {
-        Mutations.expect("Liveness", new StuckAfterAnError());
+        Mutations.expect("Liveness", new StuckAfterAnError(), Focus.APPEND_ERRORS, 1, 4);
     }
 
     /**

@@ -131,6 +131,6 @@ class BalancerTest {
                 });
             }
         };
-        Mutations.expect("BalancerRules", hooks, FIRST);
+        Mutations.expect("BalancerRules", hooks, FIRST, 1);
     }
 }

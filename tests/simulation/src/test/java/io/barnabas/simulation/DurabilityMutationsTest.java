@@ -10,12 +10,13 @@ import org.junit.jupiter.api.Test;
 /** Switches off each half of the eligible leader replicas, and checks that the simulation notices the lost records. */
 class DurabilityMutationsTest {
     private static void expectLoss(UnaryOperator<MetadataStore> broken) {
-        Mutations.expect("LeadersHaveEverythingCommitted", new Hooks() {
+        Hooks hooks = new Hooks() {
             @Override
             public MetadataStore store(int brokerId, MetadataStore store) {
                 return broken.apply(store);
             }
-        });
+        };
+        Mutations.expect("LeadersHaveEverythingCommitted", hooks, Focus.LAST_REPLICA, 1, 4);
     }
 
     @Test

@@ -34,23 +34,29 @@ final class Mutations {
 
     /** Runs seeds until one violates the invariant. */
     static void expect(String invariant, Hooks hooks) {
-        expect(invariant, hooks, 1);
-    }
-
-    /** @param first a seed that has violated it before. Most seeds do not, and take long */
-    static void expect(String invariant, Hooks hooks, long first) {
-        expect(invariant, hooks, first, 1);
+        expect(invariant, hooks, 1, 1);
     }
 
     /** @param step the distance between the seeds that have the clients in question */
     static void expect(String invariant, Hooks hooks, long first, int step) {
+        expect(invariant, "", hooks, Focus.ALL, first, step);
+    }
+
+    /** For a defect that needs a rare fault. */
+    static void expect(String invariant, Hooks hooks, Focus focus, long first, int step) {
+        expect(invariant, "", hooks, focus, first, step);
+    }
+
+    /** @param finding a part of the message, which selects one of the invariant's checks */
+    static void expect(String invariant, String finding, Hooks hooks, Focus focus, long first, int step) {
         Map<String, Integer> others = new TreeMap<>();
         for (long seed = first; seed < first + (long) SEEDS * step; seed += step) {
             try {
-                new Scenario(seed, hooks, false).play();
+                new Scenario(seed, hooks, false).play(focus);
                 others.merge("nothing", 1, Integer::sum);
             } catch (SimulationFailure failure) {
-                if (failure.invariant().equals(invariant)) {
+                if (failure.invariant().equals(invariant)
+                        && failure.getCause().getMessage().contains(finding)) {
                     return;
                 }
                 others.merge(failure.invariant(), 1, Integer::sum);

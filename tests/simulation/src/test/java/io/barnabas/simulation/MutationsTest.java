@@ -279,7 +279,7 @@ class MutationsTest {
                 return Map.of("offsets.commit.required.acks", "1");
             }
         };
-        Mutations.expect("CommittedOffsetsSurvive", hooks, 121);
+        Mutations.expect("CommittedOffsetsSurvive", hooks, 121, 1);
     }
 
     @Test

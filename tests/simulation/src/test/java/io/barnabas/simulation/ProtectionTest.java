@@ -78,6 +78,6 @@ class ProtectionTest {
         Hooks hooks =
                 Mutations.handler(ApiKeys.ERASE_RECORDS, request -> ((EraseRecordsRequestData) request).secret()[0]++);
 
-        Mutations.expect("ErasureRules", hooks, FIRST + 1);
+        Mutations.expect("ErasureRules", hooks, FIRST + 1, 1);
     }
 }

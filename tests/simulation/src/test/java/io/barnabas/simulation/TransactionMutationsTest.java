@@ -28,7 +28,8 @@ class TransactionMutationsTest {
     private static final int PREPARE_COMMIT = 2;
 
     private static void expect(String invariant, Hooks hooks) {
-        Mutations.expect(invariant, hooks);
+        // Even seeds have transactions.
+        Mutations.expect(invariant, hooks, 2, 2);
     }
 
     private static Hooks marker(int brokerId, UnaryOperator<WritableTxnMarker> tamper) {
@@ -110,10 +111,9 @@ class TransactionMutationsTest {
 
     @Test
     void shouldNoticeAMarkerThatDoesNotFenceTheEpochBefore() {
-        Mutations.expect(
+        expect(
                 "MarkersFollowDecisions",
-                marker(0, marker -> marker.setProducerEpoch((short) Math.max(0, marker.producerEpoch() - 1))),
-                10);
+                marker(0, marker -> marker.setProducerEpoch((short) Math.max(0, marker.producerEpoch() - 1))));
     }
 
     @Test

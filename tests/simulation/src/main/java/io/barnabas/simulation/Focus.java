@@ -1,0 +1,13 @@
+package io.barnabas.simulation;
+
+/**
+ * The faults of a run. A defect that needs a rare fault shows in few seeds, and any change of the product chooses other ones. With only
+ * that fault, it shows in most seeds.
+ */
+enum Focus {
+    ALL,
+    APPEND_ERRORS,
+    /** The other brokers die, and the last one loses power. */
+    LAST_REPLICA,
+    LATE_REQUESTS
+}
