@@ -4,6 +4,7 @@ import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,11 @@ public interface Hooks {
 
     /** The cleaner has compacted a log, which is checked next. */
     default void afterCleaning(WatchedLog log) {}
+
+    /** Wraps a broker's master key. */
+    default MasterKey masterKey(MasterKey key) {
+        return key;
+    }
 
     /** Wraps a broker's access to ZooKeeper. */
     default MetadataStore store(int brokerId, MetadataStore store) {

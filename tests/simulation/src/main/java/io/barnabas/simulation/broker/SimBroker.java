@@ -132,7 +132,7 @@ public final class SimBroker {
 
     /** Call it before the first start. Only such a broker reads the open erasures before it loads its logs. */
     public void setMasterKey(MasterKey key) {
-        masterKey = key;
+        masterKey = hooks.masterKey(key);
     }
 
     /** A running process learns of it soon, and a new one before it loads its logs. */
