@@ -30,14 +30,21 @@ public final class Ports {
     private Ports() {}
 
     /** Returns a free TCP port. No port is returned twice. */
-    public static synchronized int free() {
+    public static int free() {
+        return freeAt(0);
+    }
+
+    /** Returns a number that gives a free TCP port with each of the offsets, for a program that derives several ports from one. */
+    public static synchronized int freeAt(int... offsets) {
         int end = firstEphemeral();
         for (int i = 0; i < TRIES; i++) {
             int port = end - 1 - ThreadLocalRandom.current().nextInt(WIDTH);
             try {
-                // Reserve first: the probe below must not take the port from another test's starting server.
-                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
-                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                for (int offset : offsets) {
+                    // Reserve first: the probe below must not take the port from another test's starting server.
+                    RESERVATIONS.add(new DatagramSocket(port + offset, InetAddress.getLoopbackAddress()));
+                    new ServerSocket(port + offset, 1, InetAddress.getLoopbackAddress()).close();
+                }
                 return port;
             } catch (IOException e) {
                 // The port is in use.

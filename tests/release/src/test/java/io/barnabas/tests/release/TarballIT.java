@@ -208,6 +208,20 @@ class TarballIT {
     }
 
     @Test
+    void shouldLoseNothingInTheFailoverDrill(@TempDir Path data) {
+        // Given: the ports of three brokers and their consoles
+        assumeTrue(run(top, "bash", "-c", "command -v python3 || :").contains("python3"), "python3 is not installed");
+        int port = Ports.freeAt(0, 1, 2, -1002, -1001, -1000);
+        Path drill = CHECKOUT.resolve("scripts/drill-failover");
+
+        // When
+        String output = run(top, drill, "--dir", data, "--port", port, "--zookeeper-port", Ports.free());
+
+        // Then
+        assertTrue(output.contains("nothing acknowledged is lost"), output);
+    }
+
+    @Test
     void shouldStartALocalCluster() {
         Path cluster = top.resolve("scripts/cluster");
         String http = "barnabas.http.listener=127.0.0.1:" + Ports.free();
