@@ -600,8 +600,8 @@
             </goals>
             <configuration>
               <name>maven.test.failure.ignore</name>
-              <value>modules ${reactorProjects}</value>
-              <regex>.*:barnabas-tests-runner:.*</regex>
+              <value>goals ${session.goals} modules ${reactorProjects}</value>
+              <regex>goals \[(clean, )?(test|package|verify)\] .*:barnabas-tests-runner:.*</regex>
               <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>

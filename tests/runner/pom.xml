@@ -164,6 +164,8 @@
             </goals>
             <configuration>
               <mainClass>io.barnabas.tests.runner.Summary</mainClass>
+              <!-- Otherwise -Dexec.skip would let a build with failed tests succeed. -->
+              <skip>false</skip>
               <cleanupDaemonThreads>false</cleanupDaemonThreads>
               <arguments>
                 <argument>${project.basedir}/../..</argument>

@@ -39,6 +39,9 @@ public final class SingleTest {
     private static final Pattern GENERATED =
             Pattern.compile("components|(.*/)?(target|logs|__pycache__|\\.git|\\.idea|\\.vscode|\\.cifuzz-corpus)");
 
+    /** The clients that {@code scripts/conformance} has installed. */
+    private static final String CLIENTS = "tests/conformance/target/strangers";
+
     private final Path top;
     private final Path copy;
     /** The files of the checkout, relative to its top. */
@@ -83,9 +86,15 @@ public final class SingleTest {
     private int run(String test, List<String> options) throws IOException, InterruptedException {
         String className = test.replaceFirst("#.*", "");
         String source = find(className);
-        String selection = source.replaceFirst(".*/src/test/java/(.*)\\.java", "$1") + test.substring(className.length());
+        String selection =
+                source.replaceFirst(".*/src/test/java/(.*)\\.java", "$1") + test.substring(className.length());
         boolean integration = source.endsWith("IT.java");
         update();
+        if (Files.exists(top.resolve(CLIENTS)) && !Files.isSymbolicLink(copy.resolve(CLIENTS))) {
+            delete(copy.resolve(CLIENTS));
+            Files.createDirectories(copy.resolve(CLIENTS).getParent());
+            Files.createSymbolicLink(copy.resolve(CLIENTS), top.resolve(CLIENTS));
+        }
 
         List<String> command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-q", "-pl", module(source), "-am"));
         command.addAll(
@@ -99,9 +108,9 @@ public final class SingleTest {
                 "-Dsurefire.failIfNoSpecifiedTests=false",
                 "-Dfailsafe.failIfNoSpecifiedTests=false",
                 "-Dclass-lists.tools=common"));
-        // A profile selects tests by their tag. Without one, the tests of both stages run.
-        if (options.stream().noneMatch(option -> option.startsWith("-P"))) {
-            command.add("-Dtests.without=${tests.optional}");
+        // The tests of both stages run, unless a profile selects those with its own tag.
+        if (options.stream().noneMatch(option -> option.matches("-P.*(soak|rolls|comparison|plugins|vault).*"))) {
+            command.addAll(List.of("-Dtests.only=", "-Dtests.without=${tests.optional}"));
         }
         command.addAll(options);
         System.err.println("Building " + module(source) + " in target/unchecked, and running " + test);
@@ -135,10 +144,17 @@ public final class SingleTest {
         for (Path report : children(reports)) {
             if (report.getFileName().toString().startsWith("TEST-" + className)) {
                 List<String> lines = Files.readAllLines(report);
-                tests += lines.stream().filter(line -> line.startsWith("  <testcase ")).count();
-                List<String> skips = lines.stream().filter(line -> line.startsWith("    <skipped")).toList();
-                skips.forEach(System.out::println);
-                skipped += skips.size();
+                tests += lines.stream()
+                        .filter(line -> line.startsWith("  <testcase "))
+                        .count();
+                skipped += lines.stream()
+                        .filter(line -> line.startsWith("    <skipped"))
+                        .count();
+                lines.stream()
+                        .filter(line -> line.contains("Assumption failed: "))
+                        .map(line -> line.replaceFirst(".*Assumption failed: ", "Skipped: "))
+                        .distinct()
+                        .forEach(System.out::println);
             }
         }
         if (tests == 0) {

@@ -65,7 +65,8 @@ public final class Summary {
     static Set<Path> modules(Path folder) throws IOException {
         Set<Path> modules = new LinkedHashSet<>(List.of(folder));
         String pom = Files.readString(folder.resolve("pom.xml"));
-        for (var module : Pattern.compile("<module>(.*?)<").matcher(pom).results().toList()) {
+        for (var module :
+                Pattern.compile("<module>(.*?)<").matcher(pom).results().toList()) {
             if (Files.isDirectory(folder.resolve(module.group(1)))) {
                 modules.addAll(modules(folder.resolve(module.group(1))));
             }
@@ -92,7 +93,8 @@ public final class Summary {
                 switch (xml.next() == XMLStreamConstants.START_ELEMENT ? xml.getLocalName() : "") {
                     case "testcase" -> {
                         tests++;
-                        String[] nesting = xml.getAttributeValue(null, "classname").split("\\$");
+                        String[] nesting =
+                                xml.getAttributeValue(null, "classname").split("\\$");
                         className = nesting[0];
                         // Parameters and indexes follow the name. A nested class is repeated with its outer class.
                         method = nesting.length > 1
@@ -111,11 +113,11 @@ public final class Summary {
     private static String reason(XMLStreamReader xml) throws XMLStreamException {
         String message = xml.getAttributeValue(null, "message");
         String text = message == null || message.isBlank() ? xml.getElementText() : message;
-        String line = text.strip()
+        // Surefire begins a new line after the class of an exception whose message has several lines.
+        String line = text.replaceFirst("^\\s*(org.opentest4j.TestAbortedException:\\s*)?(Assumption failed: )?", "")
                 .lines()
                 .findFirst()
-                .orElse("")
-                .replaceFirst("^(org.opentest4j.TestAbortedException: )?(Assumption failed: )?", "");
+                .orElse("");
         return line.length() > MAX_REASON_LENGTH ? line.substring(0, MAX_REASON_LENGTH) + "..." : line;
     }
 
@@ -125,7 +127,8 @@ public final class Summary {
                 .map(Pattern::compile)
                 .toList();
         return skipped.keySet().stream()
-                .filter(skip -> allowed.stream().noneMatch(rule -> rule.matcher(skip).find()))
+                .filter(skip ->
+                        allowed.stream().noneMatch(rule -> rule.matcher(skip).find()))
                 .toList();
     }
 
@@ -147,7 +150,8 @@ public final class Summary {
         }
         if (!failed.isEmpty()) {
             text.append("\nFailed, each with the command that repeats it:\n");
-            failed.forEach((test, reason) -> text.append("  scripts/test " + test + profile + "\n      " + reason + "\n"));
+            failed.forEach(
+                    (test, reason) -> text.append("  scripts/test " + test + profile + "\n      " + reason + "\n"));
         }
         return text.toString();
     }

@@ -24,7 +24,9 @@ class SummaryTest {
                 <testcase name="shouldRead(String)[2]" classname="p.AIT"><failure message="wrong&#10;more"/></testcase>
                 <testcase name="" classname="p.BIT"><error>java.io.IOException&#10;at p.BIT</error></testcase>
                 <testcase name="shouldWait" classname="p.CIT$Inner"><error message="late"/></testcase>
-                <testcase name="shouldRun" classname="p.DIT"><skipped message="Assumption failed: no Go"/></testcase>
+                <testcase name="shouldRun" classname="p.DIT"><skipped>org.opentest4j.TestAbortedException:
+                Assumption failed: no Go
+                on this machine</skipped></testcase>
                 """);
 
         // Then
