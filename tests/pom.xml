@@ -40,6 +40,14 @@
           <configuration>
             <!-- The order of the file system differs between machines, and it can leave a long test to run alone at the end. -->
             <runOrder>alphabetical</runOrder>
+            <environmentVariables>
+              <!-- For maven/mvn. -->
+              <PATH>${project.basedir}/../maven${path.separator}${env.PATH}</PATH>
+              <BUILD_MAVEN_HOME>${maven.home}</BUILD_MAVEN_HOME>
+              <BUILD_REPOSITORY>${settings.localRepository}</BUILD_REPOSITORY>
+              <BUILD_SETTINGS>${session.request.userSettingsFile.path}</BUILD_SETTINGS>
+              <BUILD_GLOBAL_SETTINGS>${session.request.globalSettingsFile.path}</BUILD_GLOBAL_SETTINGS>
+            </environmentVariables>
             <properties>
               <!-- For ProcessLogs. -->
               <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
@@ -52,7 +60,7 @@
 
   <profiles>
     <profile>
-      <!-- Faults by the hour: mvn verify -Psoak -Dsoak.minutes=60 [-Dsoak.seed=N] -->
+      <!-- Faults by the hour: mvn verify -Psoak -Dsoak.minutes=60 -Dsoak.seed=random -Deos.seed=random -->
       <id>soak</id>
       <properties>
         <tests.only>soak</tests.only>

@@ -69,10 +69,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Apache's KafkaConfig cannot be created in a Turkish locale. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en</argLine>
-        </configuration>
         <executions>
           <!-- The same tests for the messages that we take from Kafka 4, with its classes instead of those of 3.9. -->
           <execution>
