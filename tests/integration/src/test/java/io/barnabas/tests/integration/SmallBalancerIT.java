@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -48,9 +49,9 @@ class SmallBalancerIT {
         work = folder;
         obstacle = SmallDisk.obstacle(work);
         FileStore shared = Files.getFileStore(work);
-        assumeTrue(
-                obstacle.isEmpty() || shared.getUsableSpace() > 0.11 * shared.getTotalSpace(),
-                "skipped: the balancer copies nothing to a volume that is 90 % full, such as that of " + work);
+        if (!obstacle.isEmpty() && shared.getUsableSpace() < 0.11 * shared.getTotalSpace()) {
+            return;
+        }
         zooKeeper = ZooKeeperEnsemble.started(work, 1);
         cluster = new BrokerCluster(
                 work,
@@ -75,6 +76,12 @@ class SmallBalancerIT {
             }
         }
         balance("--mode", "on");
+    }
+
+    @BeforeEach
+    void needRoom() {
+        assumeTrue(
+                cluster != null, "the balancer copies nothing to a volume that is 90 % full, such as that of " + work);
     }
 
     @AfterAll

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JDK's engine is the client. */
 class NativeTlsTest {
-    @BeforeAll
-    static void needTheLibrary() {
+    @BeforeEach
+    void needTheLibrary() {
         // The build has the one for Linux on x86_64.
-        assumeTrue(OpenSsl.isAvailable());
+        assumeTrue(OpenSsl.isAvailable(), "no native TLS library for this platform");
     }
 
     private static TlsConfig config(Map<String, String> settings) {
