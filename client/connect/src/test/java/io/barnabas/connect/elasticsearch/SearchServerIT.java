@@ -23,6 +23,7 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Writes to a real server: OpenSearch in this JVM, or the one of {@code -Dsearch.url=URL}, which must not have the indexes
  * {@code sink-*}.
  */
+@Tag("thorough")
 class SearchServerIT {
     private static OpenSearchNode node;
     private static String url;

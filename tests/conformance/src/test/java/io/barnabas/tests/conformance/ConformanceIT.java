@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the installed third-party clients against Barnabas, each in its own process. kafka-clients is always installed.
  * {@code scripts/conformance} installs the others.
  */
+@Tag("thorough")
 class ConformanceIT {
     /** A certificate, a login with a password and each refusal. {@code scripts/conformance --secure} tries all logins. */
     private static final Set<String> CONNECTIONS =

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs in {@code client/examples}, and checks what they did in the broker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class ExamplesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String ORDERS = "orders";

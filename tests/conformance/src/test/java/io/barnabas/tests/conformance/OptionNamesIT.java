@@ -17,10 +17,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the names of the options and subcommands in our help with those that Apache's commands print. */
+@Tag("thorough")
 class OptionNamesIT {
     private static final Set<String> NOT_IN_APACHE = Set.of(
             "kafka-avro-console-consumer.sh",

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Serializers and clients of the schema registry by other authors. {@code scripts/conformance} installs them. */
+@Tag("thorough")
 class SchemaRegistryClientsIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -130,6 +130,7 @@ class ConsumerGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldChangeALivingGroupFromTheClassicProtocolAndBack() {
         // Given
         String group = "migration";
@@ -173,6 +174,7 @@ class ConsumerGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldKeepThePartitionOfAStaticMemberThatRestarts() {
         // Given
         String group = "static";
@@ -197,6 +199,7 @@ class ConsumerGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldStoreOffsetsOnlyFromCommittedTransactionsOfMembers() {
         // Given
         String group = "transactions";

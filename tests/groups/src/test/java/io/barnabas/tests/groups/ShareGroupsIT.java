@@ -127,6 +127,7 @@ class ShareGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldSplitABatchWithARecordLimit() {
         // Given: one batch, with spare records for a client that fetches ahead
         String group = "limit";
@@ -146,6 +147,7 @@ class ShareGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldKeepALockThatIsRenewedWhileALaterOneExpires() {
         // Given
         String group = "renewal";
@@ -174,6 +176,7 @@ class ShareGroupsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldDeliverOnlyCommittedRecordsWithReadCommitted() {
         // Given
         String group = "transactions";

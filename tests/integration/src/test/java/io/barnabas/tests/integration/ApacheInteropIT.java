@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Apache Kafka and Barnabas alternately on one log directory and one ZooKeeper, with clean stops and with kills. */
+@Tag("thorough")
 class ApacheInteropIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -72,7 +74,8 @@ class ApacheInteropIT {
 
     private static void awaitNoBroker(LocalCluster cluster) throws Exception {
         try (ZooKeeper client = new ZooKeeper(cluster.zooKeeperAddress(), (int) LIMIT.toMillis(), event -> {})) {
-            Await.until("the killed broker's session ends", LIMIT, () -> client.exists("/brokers/ids/0", false) == null);
+            Await.until(
+                    "the killed broker's session ends", LIMIT, () -> client.exists("/brokers/ids/0", false) == null);
         }
     }
 

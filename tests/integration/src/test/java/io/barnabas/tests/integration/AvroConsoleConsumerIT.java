@@ -12,11 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small HTTP server plays a registry that fails for the schema of the second record. */
+@Tag("thorough")
 class AvroConsoleConsumerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Three strings in Avro, one per line, with the schemas 1, 2 and 1. */

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the scenarios of our client library against Apache Kafka and against Barnabas. */
+@Tag("thorough")
 class ClientLibraryIT {
     @Nested
     @Tag("rolls")

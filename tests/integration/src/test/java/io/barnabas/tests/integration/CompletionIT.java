@@ -30,10 +30,14 @@ class CompletionIT {
                 shell,
                 work,
                 Map.of(
-                        "HOME", work.toString(),
-                        "TERM", "dumb",
-                        "SHELL", "/bin/sh",
-                        "PATH", bin + ":" + System.getenv("PATH")),
+                        "HOME",
+                        work.toString(),
+                        "TERM",
+                        "dumb",
+                        "SHELL",
+                        "/bin/sh",
+                        "PATH",
+                        bin + ":" + System.getenv("PATH")),
                 List.of("script", "-qec", shell, "/dev/null"))) {
             terminal.say("cd '" + work + "'; set -o emacs; source '" + bin.resolve("completion.sh") + "'\n");
 

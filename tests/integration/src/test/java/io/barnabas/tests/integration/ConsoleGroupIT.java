@@ -15,6 +15,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class ConsoleGroupIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldShareTheWorkAndTakeOverFromWhoIsGone() {
         create("pair", 2);
         RunningProcess one = member("pair", SHORT_SESSION);
@@ -174,6 +176,7 @@ class ConsoleGroupIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldReadAllTopicsThatMatch() {
         produce("match-1", 0, "one");
         produce("match-2", 0, "two");
@@ -188,6 +191,7 @@ class ConsoleGroupIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldShowWhatTheCoordinatorWrote() {
         produce("watched", 0, "1", "2");
         ran("--topic", "watched", "--group", "watcher", "--from-beginning", "--max-messages", "2");

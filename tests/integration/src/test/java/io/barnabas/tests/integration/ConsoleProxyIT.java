@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console under a path prefix and another host name, behind a real nginx. */
+@Tag("thorough")
 class ConsoleProxyIT {
     private static final String NAME = "tools.example.com";
     private static final String ORIGIN = "https://" + NAME;

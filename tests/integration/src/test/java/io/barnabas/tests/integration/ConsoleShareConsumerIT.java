@@ -17,10 +17,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code kafka-console-share-consumer.sh} against two brokers. Each test has a topic and a group of one name. */
+@Tag("thorough")
 class ConsoleShareConsumerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SCRIPT = "kafka-console-share-consumer.sh";

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the group scenarios of our consumer against Apache Kafka and against Barnabas. */
+@Tag("thorough")
 class ConsumerLibraryIT {
     @Nested
     @Tag("rolls")

@@ -12,10 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts of the container image, in a plain folder instead of a container. */
+@Tag("thorough")
 class ContainerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

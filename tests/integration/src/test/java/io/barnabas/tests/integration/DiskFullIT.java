@@ -20,11 +20,13 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a broker whose volume fills up. It must reject only produce requests, survive kill -9, and recover by itself. */
+@Tag("thorough")
 class DiskFullIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MEGABYTES = 48;

@@ -44,6 +44,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -180,6 +181,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldStayOpenUntilAnAbsentReplicaHasReturnedAndErased() {
         // Given: only broker 2 can serve one of the topics, and broker 1 logs all requests
         String person = "person-bob";
@@ -222,6 +224,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldNotContinueALogThatHasMissedAnErasure() {
         // Given: broker 2 keeps a log that has moved away while it was down
         String person = "person-frank";
@@ -266,6 +269,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldFinishAnErasureAfterAKillInTheMiddleOfASegment() {
         // Given
         String person = "person-carol";
@@ -294,6 +298,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldNameApachesReplicaAsOpen() {
         // Given
         String person = "person-dave";
@@ -319,6 +324,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldOnlyCountWithoutExecuteAndWriteATombstoneOnRequest() {
         // Given
         String person = "person-erin";
@@ -341,6 +347,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldRefuseAnInternalTopic() {
         // Given
         cluster.create("read", ON_BOTH, Map.of());

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a broker under {@code ulimit -n 400}. It must refuse what does not fit, and keep its log directory. */
 @EnabledOnOs(OS.LINUX)
+@Tag("thorough")
 class FileDescriptorsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<String> ULIMIT = List.of("bash", "-c", "ulimit -n 400 && exec \"$@\"", "bash");

@@ -22,12 +22,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lag of groups that our broker coordinates, in the metrics and in the console. */
+@Tag("thorough")
 class GroupLagIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int RECORDS = 10;

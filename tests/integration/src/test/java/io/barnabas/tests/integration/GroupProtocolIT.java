@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends the same group requests to Apache Kafka and to Barnabas. The responses must be equal, apart from the order of lists. The
  * records in {@code __consumer_offsets} must be equal too.
  */
+@Tag("thorough")
 class GroupProtocolIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int PARTITIONS = 5;

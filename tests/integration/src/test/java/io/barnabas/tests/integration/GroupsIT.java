@@ -25,12 +25,14 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumer groups of Apache's own Java client 3.9, on a broker that is started by its scripts. */
+@Tag("thorough")
 class GroupsIT {
     /** Shorter than the rebalance time-out of the consumers, which would also remove a dead member. */
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Apache Kafka and Barnabas alternately on one log directory and one ZooKeeper. Groups must survive each switch. */
+@Tag("thorough")
 class GroupsInteropIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);

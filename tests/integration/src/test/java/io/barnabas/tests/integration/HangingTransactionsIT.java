@@ -26,6 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.SimpleRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a transactional record that arrives after its transaction has ended. A broker with verification rejects it (KIP-890).
  * Without verification, it blocks read_committed consumers until an operator aborts the hanging transaction.
  */
+@Tag("thorough")
 class HangingTransactionsIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

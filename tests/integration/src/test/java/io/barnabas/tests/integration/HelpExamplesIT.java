@@ -27,6 +27,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -204,6 +205,7 @@ class HelpExamplesIT {
     }
 
     @TestFactory
+    @Tag("thorough")
     List<DynamicTest> shouldAnswerAnEmptyCommandLineWithOneLineAndAnExample() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String script : Help.scripts()) {

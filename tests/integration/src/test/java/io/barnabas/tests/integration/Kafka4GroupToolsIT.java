@@ -25,10 +25,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands for Kafka 4's groups. The tables and errors are those that Apache Kafka 4.4.0's commands have printed. */
+@Tag("thorough")
 class Kafka4GroupToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String READER = "bSYbS2UmQyyakj7aT76xhg";
@@ -277,8 +279,8 @@ class Kafka4GroupToolsIT {
 
     private RunningProcess run(String command) {
         // The default of five seconds is too short for a busy machine.
-        String[] words = command.replaceFirst("^consumer-groups", "$0 --timeout 60000")
-                .split(" ");
+        String[] words =
+                command.replaceFirst("^consumer-groups", "$0 --timeout 60000").split(" ");
         return cluster.tool("kafka-" + words[0] + ".sh", Arrays.copyOfRange(words, 1, words.length));
     }
 

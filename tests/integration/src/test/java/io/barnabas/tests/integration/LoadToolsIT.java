@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the load-generating tools as processes and checks their reports. */
+@Tag("thorough")
 class LoadToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SIGTERM_EXIT = 143;

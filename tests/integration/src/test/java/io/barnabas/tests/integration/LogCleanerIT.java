@@ -27,11 +27,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests compaction under load, with kills during cleaning. Apache Kafka's cleaner also works on the same logs. */
+@Tag("thorough")
 class LogCleanerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final TopicPartition FACTS = new TopicPartition("facts", 0);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class LogDirsAtStartIT {
     Path work;
 
     @Test
+    @Tag("thorough")
     void shouldStartWithTheDirectoriesThatWork() throws IOException {
         // Given: failures that also stop root, who ignores permissions
         Path noFolder = Installation.write(work.resolve("no-folder"));

@@ -22,12 +22,14 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard and the alerts of {@code config/monitoring} with a real Prometheus. */
+@Tag("thorough")
 class MonitoringIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int BROKERS = 3;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ class NewcomerMistakesIT {
     }
 
     @TestFactory
+    @Tag("thorough")
     Stream<DynamicTest> shouldAnswerWithCauseAndCure() {
         return Stream.of(connecting(), topics(), writing(), reading(), tools())
                 .flatMap(List::stream)
@@ -110,7 +112,13 @@ class NewcomerMistakesIT {
                         .says("Missing required argument \"[bootstrap-server]\"", "--bootstrap-server localhost:9092"),
                 Mistake.typed("ZooKeeper's port", 1, "kafka-topics.sh", "--bootstrap-server", zooKeeper, "--list")
                         .says("closed the connection without an answer", "ZooKeeper's port is 2181"),
-                Mistake.typed("ZooKeeper's port, examined", 1, "kafka-doctor.sh", PATIENT, "--bootstrap-server", zooKeeper)
+                Mistake.typed(
+                                "ZooKeeper's port, examined",
+                                1,
+                                "kafka-doctor.sh",
+                                PATIENT,
+                                "--bootstrap-server",
+                                zooKeeper)
                         .says("This is ZooKeeper's port. Clients connect to a broker"),
                 Mistake.typed("broker's port for ZooKeeper's", 1, "zookeeper-shell.sh", wrongPort, "ls", "/")
                         .says("nothing listens on " + wrongPort, "whether ZooKeeper runs"));
@@ -213,6 +221,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellAProducerOfASimilarTopicOnlyUntilItsOwnExists() {
         succeed("", "kafka-topics.sh", "--create", "--topic", "invoices");
         List<String> hint = List.of("Hint: there is no topic 'invoces', so it is created if automatic creation is on."
@@ -226,6 +235,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellAConsumerOfASimilarTopic() {
         succeed("", "kafka-topics.sh", "--create", "--topic", "refunds");
 
@@ -238,6 +248,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldWarnOfMorePartitionsOnlyIfTheTopicHoldsRecords() {
         succeed("", "kafka-topics.sh", "--create", "--topic", "growing");
 
@@ -292,6 +303,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellOfAGroupWhoseConsumerIsStillRunning() {
         try (RunningProcess consumer = Installation.start(
                 work,
@@ -325,6 +337,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellOfGroupsThatNeedMoreBrokersThanThereAre() {
         Path elsewhere = folder("offsets");
         try (LocalCluster alone = LocalCluster.started(elsewhere, "offsets.topic.replication.factor=3")) {
@@ -345,6 +358,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellOfTwoBrokersWithOneId() {
         Path second = Installation.write(
                 work.resolve("second.properties"),
@@ -359,6 +373,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellOfAWipedZooKeeperBesideAnOldLogDir() {
         Path elsewhere = folder("wiped");
         try (LocalCluster before = LocalCluster.started(elsewhere)) {
@@ -373,6 +388,7 @@ class NewcomerMistakesIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellOfAPortThatIsTaken() throws IOException {
         try (ServerSocket holder = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Path second = Installation.write(

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests kafka-reassign-partitions.sh and kafka-leader-election.sh on a mixed cluster, with each product as the controller. */
+@Tag("thorough")
 class ReassignIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PER_SECOND = 400;

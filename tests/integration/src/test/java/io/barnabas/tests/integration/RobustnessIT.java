@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests misbehaving clients against a broker with the shipped heap size. The broker must keep serving, keep its memory bounded,
  * and log the reason.
  */
+@Tag("thorough")
 class RobustnessIT {
     private static final long SEED = 20261121;
     private static final long GROWTH_LIMIT_MIB = 160;

@@ -9,10 +9,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two registries on one topic. */
+@Tag("thorough")
 class SchemaRegistryIT {
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(60);
 

@@ -22,12 +22,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a broker that validates records with a real schema registry. Apache's broker replaces it for part of the test. */
+@Tag("thorough")
 class SchemaValidationIT {
     private static final String VALIDATION = "confluent.value.schema.validation=true";
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -52,6 +52,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -180,6 +181,7 @@ class SecurityIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldEraseOnlyForAUserWhoMayDelete() throws Exception {
         // Given
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
@@ -215,6 +217,7 @@ class SecurityIT {
 
     /** Apache's broker sends a TLS alert here, which the client takes for the length of a response of 352 MB. */
     @Test
+    @Tag("thorough")
     void shouldNotHarmAClientThatForgetsTls() {
         try (Admin admin = Admin.create(Map.of(
                 "bootstrap.servers",
@@ -226,12 +229,14 @@ class SecurityIT {
             ExecutionException failure = assertThrows(
                     ExecutionException.class, () -> admin.listTopics().names().get());
             assertInstanceOf(org.apache.kafka.common.errors.TimeoutException.class, failure.getCause());
-            // On a busy machine, the call may time out before the client has sent anything. It keeps trying while it is open.
+            // On a busy machine, the call may time out before the client has sent anything. It keeps trying while it is
+            // open.
             cluster.broker().awaitLine("this is not a TLS handshake, but listener SSL is encrypted", LIMIT);
         }
     }
 
     @Test
+    @Tag("thorough")
     void shouldUseARenewedCertificateWithoutARestart() throws Exception {
         BigInteger before = serialNumber();
         TestCertificates certificates = security.certificates().issue("renewed", "CN=broker", "localhost", "127.0.0.1");
@@ -258,6 +263,7 @@ class SecurityIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldShowAclsButNoSettingsToAClientThatMayOnlyDescribeTheCluster() throws Exception {
         cluster.broker().awaitLine("The console is at", LIMIT);
 

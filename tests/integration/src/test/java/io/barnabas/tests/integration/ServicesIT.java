@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the systemd units, and the start scripts in an installation that their user cannot write. */
+@Tag("thorough")
 class ServicesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String ARCHIVE = "-XX:SharedArchiveFile=";

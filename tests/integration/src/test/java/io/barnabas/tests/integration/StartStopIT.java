@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class StartStopIT {
     Path work;
 
     @Test
+    @Tag("thorough")
     void shouldStartQuietlyWithTheLinesPeopleGrepFor() throws IOException {
         String commit = Files.readString(Installation.HOME.resolve("scripts/distribution/target/libs/commit-id"))
                 .strip();
@@ -85,6 +87,7 @@ class StartStopIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTakeOverItsOwnRegistrationAfterKillNine() {
         try (LocalCluster cluster = LocalCluster.started(work)) {
             createTopicWithEvents(cluster, "orders", 100);
@@ -97,6 +100,7 @@ class StartStopIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldReRegisterAfterZooKeeperCameBack() {
         try (LocalCluster cluster = LocalCluster.started(work)) {
             cluster.zooKeeper().killHard();
@@ -113,6 +117,7 @@ class StartStopIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldAcceptOverridesOnTheCommandLine() {
         try (LocalCluster cluster = LocalCluster.started(work, "num.partitions=7", "auto.create.topics.enable=true")) {
             cluster.toolWithInput("hello\n", "kafka-console-producer.sh", "--topic", "seven");
@@ -122,6 +127,7 @@ class StartStopIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldStartWithTheBrokerSettingsStoredInZooKeeper() {
         try (LocalCluster cluster = new LocalCluster(work)) {
             cluster.startZooKeeper();

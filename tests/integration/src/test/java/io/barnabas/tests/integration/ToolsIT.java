@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class ToolsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldCreateAMisspeltTopicAsApacheDoes() {
         RunningProcess produced = cluster.toolWithInput("oops\n", "kafka-console-producer.sh", "--topic", "ordrs");
         assertSays(produced, 0, List.of());
@@ -80,6 +82,7 @@ class ToolsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldTellTheLikelyCauseOfAWrongPortWithoutWaitingAMinute() {
         RunningProcess produced = Installation.start(
                 work,
@@ -115,7 +118,8 @@ class ToolsIT {
 
     @Test
     void shouldUnderstandPastedDashes() {
-        // Without a UTF-8 locale, this JVM would pass question marks. So bash makes the bytes of two en dashes and an em dash.
+        // Without a UTF-8 locale, this JVM would pass question marks. So bash makes the bytes of two en dashes and an
+        // em dash.
         String command = "exec \"$0\" $'\\xe2\\x80\\x93\\xe2\\x80\\x93bootstrap-server' \"$1\" $'\\xe2\\x80\\x94list'";
         RunningProcess listed = Installation.start(
                 work, List.of("bash", "-c", command), Map.of(), "kafka-topics.sh", cluster.bootstrap());
@@ -123,6 +127,7 @@ class ToolsIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldFreeTheDiskOfADeletedTopic() throws IOException {
         cluster.tool("kafka-topics.sh", "--create", "--topic", "gone", "--partitions", "3");
         Events.write(cluster.bootstrap(), "gone", 0, 300, "none");

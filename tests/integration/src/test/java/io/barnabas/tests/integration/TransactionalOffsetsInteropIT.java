@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An Apache broker and ours alternately lead {@code __consumer_offsets} and {@code __transaction_state}. Apache's producers
  * commit offsets in transactions meanwhile. Each broker must load the other's records and complete its open transactions.
  */
+@Tag("thorough")
 class TransactionalOffsetsInteropIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int APACHE = 1;

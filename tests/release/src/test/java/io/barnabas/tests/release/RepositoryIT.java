@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Maven repository of a release, made of the jars of this build. */
+@Tag("thorough")
 class RepositoryIT {
     @TempDir
     static Path repository;

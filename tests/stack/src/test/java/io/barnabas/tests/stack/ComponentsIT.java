@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the installation of a component with a fake Maven. */
+@Tag("thorough")
 class ComponentsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** The commands that the script needs besides Maven. */

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the settings that Connect's scripts pass to the runtime. A script that prints them replaces the runtime. */
+@Tag("thorough")
 class ConnectDefaultsIT {
     private static final String USER_DATA = "da\\ta";
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class ConnectIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldReadARecordOfTheAvroProducerWithBrokersFromZooKeeper() {
         // Given
         RunningProcess produced = Installation.runWithInput(
@@ -106,6 +108,7 @@ class ConnectIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldCopyATableOfPostgresThroughATopicIntoAnotherTable() {
         // Given
         Optional<PostgresServer> installed = PostgresServer.start();

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Avro converter in real workers, under the name of Confluent's. All tests share one start of the stack. */
+@Tag("thorough")
 class ConverterIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String CONFLUENTS = "io.confluent.connect.avro.AvroConverter";

@@ -31,6 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class SqlIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldRunTheExamplesOfItsHelp() {
         try (LocalStack stack = new LocalStack(work)) {
             // Given
@@ -118,6 +120,7 @@ class SqlIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldWaitForARegistryThatGoesAwayDuringAnInsert() throws Exception {
         try (LocalStack stack = startWithRegistry();
                 KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
@@ -150,6 +153,7 @@ class SqlIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldReadOnlyCommittedRecordsAndKeepTimesExact() throws Exception {
         try (LocalStack stack = startWithRegistry();
                 KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of("transactional.id", "orders"))) {
@@ -189,6 +193,7 @@ class SqlIT {
     }
 
     @Test
+    @Tag("thorough")
     void shouldCopyRecordsExactlyWithTheSchemasOfTheSubjects() throws Exception {
         try (LocalStack stack = startWithRegistry();
                 KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
@@ -270,8 +275,7 @@ class SqlIT {
     }
 
     private static String row(Instant minute) {
-        String start =
-                LocalDateTime.ofInstant(minute, ZoneId.of(ZONE)).format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
+        String start = LocalDateTime.ofInstant(minute, ZoneId.of(ZONE)).format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
         return "{\"window_start\":\"" + start + "\",\"page\":\"/home\",\"EXPR$2\":1}";
     }
 

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the life cycle of the stack without Connect. */
+@Tag("thorough")
 class StackIT {
     private static final int SIGINT = 2;
 
@@ -94,7 +96,8 @@ class StackIT {
     }
 
     private static boolean ignoresInterrupt(long pid) throws IOException {
-        String mask = Files.readString(Path.of("/proc/" + pid + "/status")).replaceAll("(?s).*SigIgn:\\s*(\\w+).*", "$1");
+        String mask =
+                Files.readString(Path.of("/proc/" + pid + "/status")).replaceAll("(?s).*SigIgn:\\s*(\\w+).*", "$1");
         return (Long.parseUnsignedLong(mask, 16) & 1 << SIGINT - 1) != 0;
     }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The application of {@link StreamsProgram} with exactly_once_v2 and two instances per release, while brokers and
  * instances are killed: every count comes out once, in order, none is skipped.
  */
+@Tag("thorough")
 class StreamsIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int PARTITIONS = 3;

@@ -7,6 +7,7 @@ import io.barnabas.testkit.BootstrapServers;
 import io.barnabas.testkit.KafkaCluster;
 import io.barnabas.testkit.WithKafka;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The constructor of a class with one instance runs before all callbacks. */
+@Tag("thorough")
 @WithKafka(bootstrapServersProperty = "injection.servers")
 @TestInstance(Lifecycle.PER_CLASS)
 class InjectionIT {

@@ -22,9 +22,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka 4's consumer groups and share groups work on one broker without settings. */
+@Tag("thorough")
 @WithKafka(topics = @Topic("jobs"))
 class Kafka4GroupsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

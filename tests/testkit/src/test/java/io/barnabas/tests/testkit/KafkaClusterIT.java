@@ -22,10 +22,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests the cluster as a plain object, and its side effects on the JVM of the test. */
+@Tag("thorough")
 class KafkaClusterIT {
     @Test
     void shouldRunWithoutAnExtension() throws Exception {
@@ -161,7 +163,8 @@ class KafkaClusterIT {
     /** The folder of the whole cluster. A listing of the temporary folder would also show the clusters of other JVMs. */
     private static Path folder(KafkaCluster kafka) throws Exception {
         try (Admin admin = Admin.create(kafka.clientProperties())) {
-            var logDirs = admin.describeLogDirs(List.of(0)).descriptions().get(0).get();
+            var logDirs =
+                    admin.describeLogDirs(List.of(0)).descriptions().get(0).get();
             return Path.of(logDirs.keySet().iterator().next()).getParent();
         }
     }

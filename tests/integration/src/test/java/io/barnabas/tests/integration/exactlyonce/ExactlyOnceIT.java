@@ -125,7 +125,8 @@ class ExactlyOnceIT {
     }
 
     private void play(List<String> timeouts, Story story) {
-        String[] settings = Stream.concat(Stream.of(SETTINGS), timeouts.stream()).toArray(String[]::new);
+        String[] settings =
+                Stream.concat(Stream.of(SETTINGS), timeouts.stream()).toArray(String[]::new);
         Product product = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
         Random random = new Random(Seeds.of("eos.seed"));
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);

@@ -12,10 +12,12 @@ import java.util.Map;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Attaches by process id to a broker that was started without JMX, as JConsole does. */
+@Tag("thorough")
 class AttachedMonitorIT {
     @Test
     @SuppressWarnings("BanJNDI") // The test has started the process.

@@ -22,10 +22,12 @@ import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the MBeans of our broker with those of Apache's after the same load. */
+@Tag("thorough")
 class MBeansIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

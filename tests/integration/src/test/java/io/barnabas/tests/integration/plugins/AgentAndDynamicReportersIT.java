@@ -21,12 +21,14 @@ import java.util.jar.Manifest;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that starts with an agent, and without a reporter. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class AgentAndDynamicReportersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String INTERVAL = "example.reporter.interval";

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The component for plugins, and other jars in libs/. Each test has its own installation, at first without the component. */
+@Tag("thorough")
 class ClassPathIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String BROKER = "bin/kafka-server-start.sh server.properties";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Third-party configuration providers in the settings of a broker, and of our tools. */
+@Tag("thorough")
 class ConfigProviderIT {
     @TempDir
     Path work;

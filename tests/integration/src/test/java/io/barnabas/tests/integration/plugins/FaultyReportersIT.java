@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reporters that fail or hang, and a broker that has none. */
+@Tag("thorough")
 class FaultyReportersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String HANGING = "com.example.plugins.HangingReporter";

@@ -35,6 +35,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Login plugins in Barnabas, with the checks that only it passes. */
@@ -45,6 +46,7 @@ class LoginPluginsIT extends LoginPluginChecks {
     }
 
     @Test
+    @Tag("thorough")
     void shouldServeOtherListenersWhileTheHandlerOfAnAddedOneHangs() throws Exception {
         // Given
         String listeners = listeners(cluster.broker(1));
@@ -84,6 +86,7 @@ class LoginPluginsIT extends LoginPluginChecks {
     }
 
     @Test
+    @Tag("thorough")
     void shouldBalanceWithTheLoginOfTheBrokersOnlyForAUserWithPermission() {
         try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
             // Given
@@ -126,6 +129,7 @@ class LoginPluginsIT extends LoginPluginChecks {
     }
 
     @Test
+    @Tag("thorough")
     void shouldNameThePluginThatThrows() throws IOException {
         answerTo("DIRECTORY", "PLAIN", "\0throws\0x");
         assertThrows(EOFException.class, () -> answerTo("DIRECTORY", "PLAIN", "\0nameless\0nameless-directory"));
@@ -135,6 +139,7 @@ class LoginPluginsIT extends LoginPluginChecks {
     }
 
     @Test
+    @Tag("thorough")
     void shouldUseTheHandlersAndTheBuilderForHttp() throws IOException {
         assertEquals(200, httpStatus(1, "root:root-directory"));
         assertEquals(403, httpStatus(1, "root:root-scram"), "root@scram is no super user");
