@@ -101,8 +101,8 @@ public final class Scenario {
     Outcome play(Focus focus) {
         try {
             begin();
-            Faults faults = new Faults(
-                    cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
+            Faults faults =
+                    new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
             Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
             cleaners.start();
             if (balancer != null) {
@@ -144,6 +144,10 @@ public final class Scenario {
         } catch (RuntimeException e) {
             throw new SimulationFailure(seed, cluster, e);
         }
+        return outcome();
+    }
+
+    private Outcome outcome() {
         return new Outcome(
                 queue.traceHash(),
                 queue.happened(),

@@ -161,9 +161,11 @@ class EncryptionMutationsTest {
 
         // When the setting is off, and the broker only deletes the key
         Path keyFile = broker.logs().log(SECRET).real().directory().resolve(TopicKeyFile.NAME);
-        String unrewritten = rules.unsettled(broker, topic -> false, masterKey.newest()).toString();
+        String unrewritten =
+                rules.unsettled(broker, topic -> false, masterKey.newest()).toString();
         broker.disk().volumes().forEach(volume -> volume.erase(keyFile.toString()));
-        String marked = rules.unsettled(broker, topic -> false, masterKey.newest()).toString();
+        String marked =
+                rules.unsettled(broker, topic -> false, masterKey.newest()).toString();
 
         // Then
         assertTrue(unrewritten.contains("is not rewritten"), unrewritten);

@@ -37,7 +37,8 @@ final class Runs {
     /** The rules do not check a forgiven partition, so they would pass if all were forgiven. */
     void assertForgivenAtMost(int percent) {
         int forgiven = outcomes.values().stream().mapToInt(Outcome::forgiven).sum();
-        int partitions = outcomes.values().stream().mapToInt(Outcome::partitions).sum();
+        int partitions =
+                outcomes.values().stream().mapToInt(Outcome::partitions).sum();
         assertTrue(
                 forgiven <= partitions * percent / 100 + PARTITIONS_OF_ONE_RUN,
                 forgiven + " of " + partitions + " partitions are forgiven");

@@ -192,7 +192,9 @@ public final class EndToEndLatency extends Tool {
         out.printf(
                 Locale.ROOT,
                 "Percentiles: 50th = %d, 99th = %d, 99.9th = %d%n",
-                percentileMs(latencies, 0.5), percentileMs(latencies, 0.99), percentileMs(latencies, 0.999));
+                percentileMs(latencies, 0.5),
+                percentileMs(latencies, 0.99),
+                percentileMs(latencies, 0.999));
     }
 
     private static long percentileMs(long[] sorted, double share) {

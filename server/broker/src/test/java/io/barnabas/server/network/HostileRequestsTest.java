@@ -62,9 +62,7 @@ class HostileRequestsTest {
             usual.receive();
         }
         SocketServerTest.await(() -> broker.connectionCount() < 190);
-        assertTrue(
-                broker.queuedRequestBytes() <= 10L * 1024 * 1024,
-                () -> "reserved " + broker.queuedRequestBytes());
+        assertTrue(broker.queuedRequestBytes() <= 10L * 1024 * 1024, () -> "reserved " + broker.queuedRequestBytes());
         broker.assertHarmless("half-announced 100 MB requests");
     }
 

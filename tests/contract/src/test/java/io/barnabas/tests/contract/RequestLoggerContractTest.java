@@ -71,8 +71,7 @@ class RequestLoggerContractTest {
 
                 // Then
                 hideWhatIsHidden(parse(Json.text(ours)), theirs);
-                assertEquals(
-                        theirs.toString(), Json.text(ours), () -> type.getSimpleName() + " -Dseed=" + seed);
+                assertEquals(theirs.toString(), Json.text(ours), () -> type.getSimpleName() + " -Dseed=" + seed);
             }
         }
     }

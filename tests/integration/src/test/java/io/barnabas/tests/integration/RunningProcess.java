@@ -25,8 +25,9 @@ public final class RunningProcess implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(60);
 
     /** KAFKA_OPTS stays, because the pom sets it. */
-    private static final Pattern USERS_OPTIONS = Pattern.compile("KAFKA_(?!OPTS$).*|JMX_PORT|CLASSPATH|LOG_DIR|EXTRA_ARGS"
-            + "|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|BARNABAS_(NO_CDS|NO_INSTALL|PRINT_COMMAND)");
+    private static final Pattern USERS_OPTIONS =
+            Pattern.compile("KAFKA_(?!OPTS$).*|JMX_PORT|CLASSPATH|LOG_DIR|EXTRA_ARGS"
+                    + "|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|BARNABAS_(NO_CDS|NO_INSTALL|PRINT_COMMAND)");
 
     /**
      * A build that a script starts with {@code &} ignores SIGINT, and one under nohup ignores SIGHUP. Neither Java nor bash can undo

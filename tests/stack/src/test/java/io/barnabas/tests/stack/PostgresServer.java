@@ -42,7 +42,8 @@ final class PostgresServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         String data = folder.resolve("data").toString();
-        RunningProcess init = start("initdb", "-D", data, "-U", "postgres", "-A", "trust", "-N", "--no-locale", "-EUTF8");
+        RunningProcess init =
+                start("initdb", "-D", data, "-U", "postgres", "-A", "trust", "-N", "--no-locale", "-EUTF8");
         if (init.awaitExit(LIMIT) != 0) {
             throw new AssertionError(init.transcript());
         }
