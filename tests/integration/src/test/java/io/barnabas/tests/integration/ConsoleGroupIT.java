@@ -2,6 +2,7 @@ package io.barnabas.tests.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,19 +196,23 @@ class ConsoleGroupIT {
     void shouldShowWhatTheCoordinatorWrote() {
         produce("watched", 0, "1", "2");
         ran("--topic", "watched", "--group", "watcher", "--from-beginning", "--max-messages", "2");
-        awaitFormatted(
+        assertFormatted(
                 "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter",
                 "[watcher,watched,0]::OffsetAndMetadata(offset=2, leaderEpoch=");
-        awaitFormatted(
+        assertFormatted(
                 "org.apache.kafka.tools.consumer.GroupMetadataMessageFormatter",
                 "{\"key\":{\"version\":2,\"data\":{\"group\":\"watcher\"}},\"value\":{\"version\":3,"
                         + "\"data\":{\"protocolType\":\"consumer\",\"generation\":1,\"protocol\":\"range\"");
     }
 
-    private static void awaitFormatted(String formatter, String text) {
-        RunningProcess reader = consumer("--topic", "__consumer_offsets", "--from-beginning", "--formatter", formatter);
-        reader.awaitLine(text, LIMIT);
-        assertEquals(SIGTERM_EXIT, reader.terminate(), reader::transcript);
-        assertFalse(reader.said("\tat "), reader::transcript);
+    /** The JSON formatters end no line, so the reader has to end before its output is seen. */
+    private static void assertFormatted(String formatter, String text) {
+        String topic = "__consumer_offsets";
+        long records = cluster.tool("kafka-get-offsets.sh", "--topic", topic).out().stream()
+                .mapToLong(line -> Long.parseLong(line.replaceFirst(".*:", "")))
+                .sum();
+        RunningProcess reader =
+                ran("--topic", topic, "--from-beginning", "--max-messages", "" + records, "--formatter", formatter);
+        assertTrue(reader.said(text), reader::transcript);
     }
 }
