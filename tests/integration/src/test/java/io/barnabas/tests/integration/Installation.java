@@ -25,7 +25,7 @@ public final class Installation {
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
 
-    private static final Duration TOOL_LIMIT = Duration.ofSeconds(120);
+    private static final Duration TOOL_LIMIT = Duration.ofMinutes(2);
 
     private Installation() {}
 

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** One ZooKeeper and one broker, started by the classic scripts on free ports of loopback. */
 public final class LocalCluster implements AutoCloseable {
-    static final Duration START_LIMIT = Duration.ofSeconds(120);
+    static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     final Path work;
     final int zooKeeperPort = Ports.free();

@@ -32,7 +32,7 @@ final class Prometheus implements AutoCloseable {
     /** The shipped files. */
     static final Path FILES = Installation.HOME.resolve("config/monitoring");
 
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int HOUR_S = 12;
 
     private final HttpClient http = HttpClient.newHttpClient();
