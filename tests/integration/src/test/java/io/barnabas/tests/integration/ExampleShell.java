@@ -21,6 +21,8 @@ public record ExampleShell(Path folder, Map<String, String> replacements) {
     /** Some commands exit with 0 after a failure, as Apache's do. */
     private static final Pattern FAILURE =
             Pattern.compile("\\b(Error|ERROR|FATAL|FAIL|FAILED|Failed)\\b|Exception\\b|^(Hint|Example): ");
+    /** The share consumer prints this hint after five seconds, which a busy machine needs for the first record. */
+    private static final String STILL_WAITING = "Hint: no record has come yet.";
 
     /** Checks that the example exits with 0 and prints no failure. Returns its process. */
     public RunningProcess succeed(String example) {
@@ -70,6 +72,7 @@ public record ExampleShell(Path folder, Map<String, String> replacements) {
     private static void assertNoFailure(RunningProcess process) {
         List<String> failures = Stream.concat(process.out().stream(), process.err().stream())
                 .filter(FAILURE.asPredicate())
+                .filter(line -> !line.startsWith(STILL_WAITING))
                 .toList();
         assertEquals(List.of(), failures, process::transcript);
     }

@@ -106,6 +106,7 @@ class HelpExamplesIT {
         }
         // These commands give up after a few seconds, which is too soon for a busy machine.
         REPLACEMENTS.put("kafka-consumer-groups.sh", "kafka-consumer-groups.sh --timeout 60000");
+        REPLACEMENTS.put("kafka-consumer-perf-test.sh", "kafka-consumer-perf-test.sh --timeout 60000");
         REPLACEMENTS.put("kafka-doctor.sh", "kafka-doctor.sh --timeout-ms 60000");
         createData();
         RunningProcess users = cluster.toolWithInput(
