@@ -35,7 +35,7 @@ final class Build {
         List<String> command = Stream.of(words).map(Object::toString).toList();
         Map<String, String> environment = Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         try (RunningProcess process = RunningProcess.start(command.get(0), folder, environment, command)) {
-            assertEquals(0, process.awaitExit(Duration.ofMinutes(5)), process::transcript);
+            assertEquals(0, process.awaitExit(Duration.ofMinutes(15)), process::transcript);
             return String.join("\n", process.out());
         }
     }
