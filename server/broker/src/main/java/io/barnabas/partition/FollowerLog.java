@@ -28,7 +28,7 @@ public final class FollowerLog {
      *
      * @param from log end offset before
      * @param to log end offset after
-     * @param highWatermark the high watermark before: above {@code to}, committed records were lost
+     * @param highWatermark the high watermark before: above {@code to}, committed records were set aside
      * @param complete false when the leader must be asked about an earlier epoch still
      */
     public record Truncation(long from, long to, long highWatermark, boolean complete) {
@@ -164,6 +164,8 @@ public final class FollowerLog {
     public Truncation truncateFullyAndStartAt(long offset) {
         PartitionLog log = partition.log();
         Truncation truncation = new Truncation(log.logEndOffset(), offset, log.highWatermark(), true);
+        // The leader has deleted these offsets on purpose, so only records that are in doubt are kept.
+        log.setAsideFrom(log.highWatermark());
         log.truncateFullyAndStartAt(offset);
         return truncation;
     }
@@ -172,6 +174,7 @@ public final class FollowerLog {
         PartitionLog log = partition.log();
         long from = log.logEndOffset();
         long highWatermark = log.highWatermark();
+        log.setAsideFrom(offset);
         // Truncate even at the log's end. An epoch without records there must be removed, or the logs stay different.
         log.truncateTo(Math.min(offset, from));
         return new Truncation(from, Math.min(offset, from), highWatermark, complete);

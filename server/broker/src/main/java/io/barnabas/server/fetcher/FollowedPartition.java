@@ -162,7 +162,12 @@ final class FollowedPartition implements Runnable {
 
     /** Reads the log's position in an event of the partition's owner, and adds the partition to its fetcher. */
     void begin() {
-        owned.executeAlways(this);
+        if (log.latestEpoch() < 0 && log.highWatermark() < log.logEndOffset()) {
+            // It will be truncated to its high watermark.
+            owned.executeOnDiskThread(this);
+        } else {
+            owned.executeAlways(this);
+        }
     }
 
     /** Hands an answer without an error to the partition's owner; {@link ReplicaFetcher#onApplied} follows. */

@@ -12,6 +12,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,6 +94,18 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void delete(TopicPartition topicPartition) {
         logManager.asyncDelete(topicPartition);
+    }
+
+    @Override
+    public void setAside(TopicPartition topicPartition, String reason) {
+        logManager.getLog(topicPartition).ifPresent(log -> {
+            Path stray = logManager.setAside(log);
+            LOG.warn(
+                    "Set the log of {} aside in {}. {} See \"Stray logs\" in docs/storage.md",
+                    topicPartition,
+                    stray,
+                    reason);
+        });
     }
 
     @Override

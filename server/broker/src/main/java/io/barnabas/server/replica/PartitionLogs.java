@@ -80,6 +80,14 @@ public interface PartitionLogs {
     void delete(TopicPartition topicPartition);
 
     /**
+     * Closes a loaded log that has no role, and keeps it as a stray directory. Does nothing if there is no log.
+     *
+     * @param reason a sentence for the warning
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
+     */
+    void setAside(TopicPartition topicPartition, String reason);
+
+    /**
      * A move adds this broker to a partition that has a leader. Deletes a log from earlier times that may bring erased records back.
      *
      * @param inSync the number of in-sync replicas, which this broker is not among

@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
@@ -42,6 +43,30 @@ final class LogDeleter {
                 log.topicPartition(),
                 log.directory());
         scheduler.schedule(() -> delete(log), log.config().fileDeleteDelayMs(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Flushes and closes the log, and gives its directory the name of a stray one.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR; the log directory is offline then
+     */
+    Path setAside(UnifiedLog log) {
+        LogDir dir = log.logDir();
+        Path stray = dir.path().resolve(LogFileNames.strayDirectoryName(log.topicPartition(), unique()));
+        try {
+            log.flush();
+            dir.strays().tryChange(stray, () -> {
+                log.lifecycle().renameDir(stray.getFileName().toString());
+                PlatformFiles.flushDirectory(dir.path());
+            });
+            return stray;
+        } catch (IOException | ApiException e) {
+            // Also if the disk is only full. A new log of the partition must not get the old files.
+            dir.takeOffline("Error while setting " + log.directory() + " aside", new IOException(e));
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, log.directory() + " could not be set aside", e);
+        } finally {
+            log.closeHandlers();
+        }
     }
 
     /** Renames the directory of a closed log at once and deletes it later. */

@@ -45,6 +45,7 @@ public final class LogDir implements AutoCloseable {
     /** At most 1 MiB kept for all logs of the directory together. */
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
+    private final StrayDirs strays = new StrayDirs();
     private final AtomicBoolean offline = new AtomicBoolean();
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile LogKeys keys;
@@ -70,6 +71,10 @@ public final class LogDir implements AutoCloseable {
 
     void share(LogKeys ofBroker) {
         keys = ofBroker;
+    }
+
+    StrayDirs strays() {
+        return strays;
     }
 
     DiskThreads threads() {

@@ -100,8 +100,10 @@ final class LogDirLoader {
                 String name = child.getFileName().toString();
                 if (LogFileNames.isMarked(name, LogFileNames.DELETE_DIR)) {
                     deleted.add(child);
-                } else if (LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)
-                        || LogFileNames.isMarked(name, LogFileNames.STRAY_DIR)) {
+                } else if (LogFileNames.isMarked(name, LogFileNames.STRAY_DIR)) {
+                    LOG.info("Ignoring {} because it was set aside", child);
+                    dir.strays().add(child);
+                } else if (LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)) {
                     LOG.info("Ignoring {} because it is not a replica in use", child);
                 } else if (!name.startsWith(".") && Files.isDirectory(child)) {
                     Optional<TopicPartition> tp = LogFileNames.partition(name);

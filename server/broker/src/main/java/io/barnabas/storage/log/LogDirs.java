@@ -1,6 +1,8 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;
@@ -50,6 +52,18 @@ final class LogDirs {
 
     LogKeys keys() {
         return keys;
+    }
+
+    /** Publishes which directories are offline. */
+    void register(Metrics metrics) {
+        metrics.gauge(MetricName.of("kafka.log", "LogManager", "OfflineLogDirectoryCount"), () ->
+                (int) all().stream().filter(LogDir::isOffline).count());
+        for (LogDir dir : all()) {
+            metrics.gauge(
+                    MetricName.of("kafka.log", "LogManager", "LogDirectoryOffline")
+                            .with("logDirectory", dir.path().toString()),
+                    () -> dir.isOffline() ? 1 : 0);
+        }
     }
 
     /** A checkpoint of one directory. */
@@ -159,9 +173,12 @@ final class LogDirs {
         locked = false;
     }
 
-    /** Asks all volumes how much room is left. */
+    /** Asks all volumes how much room is left, and which stray directories still take some. */
     void lookForRoom() {
-        online().forEach(dir -> dir.space().look());
+        for (LogDir dir : online()) {
+            dir.space().look();
+            dir.strays().forgetRemoved();
+        }
     }
 
     /** Counts a log that replaces another one. Either may be null. Thread-safe. */

@@ -98,7 +98,8 @@ public final class LogManager implements AutoCloseable {
         this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
         this.upkeep = new LogUpkeep(dirs, futureLogs, this, this::context, configs, () -> roomListener.run());
         this.tasks = new LogTasks(settings, scheduler, logs.values());
-        dirs.all().forEach(dir -> dir.space().setListeners(() -> onFull(dir), this::onRoom));
+        // Retention may free disk space, so it does not wait for its interval when a disk is full.
+        dirs.all().forEach(dir -> dir.space().setListeners(() -> scheduler.execute(this::cleanupLogs), this::onRoom));
         this.flusher = new LogFlusher(settings.limits().unflushedBytes(), environment.pools());
     }
 
@@ -110,14 +111,7 @@ public final class LogManager implements AutoCloseable {
     /** Publishes the values of Apache Kafka's {@code LogManager} and {@code LogFlushStats}. */
     public void register(Metrics metrics) {
         metrics.register(MetricName.of("kafka.log", "LogFlushStats", "LogFlushRateAndTimeMs"), flushes);
-        metrics.gauge(MetricName.of("kafka.log", "LogManager", "OfflineLogDirectoryCount"), () ->
-                (int) logDirs().stream().filter(LogDir::isOffline).count());
-        for (LogDir dir : logDirs()) {
-            metrics.gauge(
-                    MetricName.of("kafka.log", "LogManager", "LogDirectoryOffline")
-                            .with("logDirectory", dir.path().toString()),
-                    () -> dir.isOffline() ? 1 : 0);
-        }
+        dirs.register(metrics);
     }
 
     /** Sets the log cleaner. It compacts logs and applies the retention of compacted logs. */
@@ -348,12 +342,6 @@ public final class LogManager implements AutoCloseable {
         return dirs.areAllOffline();
     }
 
-    /** Retention may free disk space, so it runs now and does not wait for its interval. */
-    private void onFull(LogDir dir) {
-        LOG.debug("Looking for segments of {} that retention has done with", dir);
-        scheduler.execute(this::cleanupLogs);
-    }
-
     private void onRoom() {
         if (refusedLogs) {
             refusedLogs = false;
@@ -438,12 +426,21 @@ public final class LogManager implements AutoCloseable {
         return Optional.ofNullable(log);
     }
 
+    /** Takes a loaded log out of service, and keeps it as a stray directory. Returns that directory. */
+    public synchronized Path setAside(UnifiedLog log) {
+        futureLogs.abandon(log.topicPartition());
+        Path stray = deleter.setAside(log);
+        dirs.count(null, logs.remove(log.topicPartition()));
+        cleaning.forget(log.topicPartition(), log.logDir());
+        return stray;
+    }
+
     /** The log directory of that path; empty when it is none of this broker's. */
     public Optional<LogDir> logDir(String path) {
         return dirs.at(path);
     }
 
-    /** Returns the directory in which a future log of the partition will be created. */
+    /** Sets the directory in which a future log of the partition will be created. */
     public void preferLogDir(TopicPartition tp, LogDir dir) {
         futureLogs.prefer(tp, dir);
     }

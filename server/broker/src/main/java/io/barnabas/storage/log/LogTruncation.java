@@ -1,6 +1,8 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.space.FileDescriptors;
@@ -8,7 +10,9 @@ import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.NoSpace.ForceFailedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +29,9 @@ final class LogTruncation {
     private final AtomicInteger truncations = new AtomicInteger();
     private long lowestOffset = Long.MAX_VALUE;
 
+    /** The records below this offset may have been acknowledged, whatever the high watermark says. */
+    private final AtomicLong doubtedEnd = new AtomicLong();
+
     LogTruncation(LogState log, SegmentDeleter deleter, SegmentReplacements replacements) {
         this.log = log;
         this.local = log.local;
@@ -37,8 +44,53 @@ final class LogTruncation {
         checkpointer = action;
     }
 
+    /** See {@link PartitionLog#doubtTail}. */
+    void doubtTail() {
+        doubtedEnd.set(log.logEndOffset());
+    }
+
+    /** See {@link PartitionLog#setAsideFrom}. */
+    void setAsideFrom(long offset, Optional<Uuid> topicId) {
+        log.lock.lock();
+        try {
+            long from = Math.max(offset, log.logStartOffset());
+            long end = log.logEndOffset();
+            long highWatermark = log.highWatermark();
+            if (from >= Math.min(end, Math.max(highWatermark, doubtedEnd.get()))) {
+                return;
+            }
+            log.throwIfClosed();
+            throwIfShortOfDescriptors();
+            StrayTail tail = new StrayTail(log, topicId, from);
+            boolean done = log.logDir().strays().tryChange(tail.directory(), () -> {
+                tail.create();
+                truncateTo(from, tail);
+            });
+            if (!done) {
+                throw new ApiException(Errors.KAFKA_STORAGE_ERROR, tail.directory() + " is being rewritten");
+            }
+            LOG.warn(
+                    "{} Set the offsets {} to {} aside in {}. The leader lacks them, but they may have been"
+                            + " acknowledged (high watermark {}). See \"Stray logs\" in docs/storage.md",
+                    local.logIdent(),
+                    from,
+                    end - 1,
+                    tail.directory(),
+                    highWatermark);
+        } catch (IOException e) {
+            throw log.failed("Error while setting records of " + log.topicPartition() + " aside", e);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
     /** See {@link UnifiedLog#truncateTo}. */
     void truncateTo(long targetOffset) {
+        truncateTo(targetOffset, null);
+    }
+
+    /** @param tail takes the whole segments; null if they are deleted */
+    private void truncateTo(long targetOffset, StrayTail tail) {
         log.lock.lock();
         try {
             if (targetOffset < 0) {
@@ -57,7 +109,7 @@ final class LogTruncation {
                 restartAt(targetOffset);
                 return;
             }
-            deleteSegmentsAbove(targetOffset);
+            removeSegmentsAbove(targetOffset, tail);
             local.truncateTo(targetOffset);
             log.epochs.truncateFromEnd(targetOffset);
             if (log.logStartOffset() > targetOffset) {
@@ -121,9 +173,15 @@ final class LogTruncation {
     }
 
     /** A truncation works from the end backwards, so that a crash leaves no hole in the log. */
-    private void deleteSegmentsAbove(long offset) throws ForceFailedException {
+    private void removeSegmentsAbove(long offset, StrayTail tail) throws ForceFailedException {
         try {
-            deleter.delete(local.removeSegmentsAbove(offset));
+            List<LogSegment> gone = local.removeSegmentsAbove(offset);
+            if (tail == null) {
+                deleter.delete(gone);
+            } else {
+                tail.take(gone);
+                deleter.deleteMarked(gone, gone);
+            }
         } catch (IOException e) {
             // Even on a disk that is only full, the segments and their files no longer match.
             throw new ForceFailedException(e.toString(), e);
@@ -142,6 +200,7 @@ final class LogTruncation {
 
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
+        doubtedEnd.accumulateAndGet(offset, Math::min);
         truncations.incrementAndGet();
         long end = log.logEndOffset();
         log.producers.rebuild(local.segments(), end);

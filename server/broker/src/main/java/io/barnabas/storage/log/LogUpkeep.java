@@ -136,7 +136,7 @@ public final class LogUpkeep {
 
     /**
      * Deals with the directories of a topic that are not replicas in use. Those of deleted replicas and interrupted moves are deleted now.
-     * Those that Apache Kafka has set aside as stray are kept for an operator, so they are opened for the work.
+     * Those that were set aside as stray are kept for an operator, so they are opened for the work.
      */
     public void sweep(String topic, Work onStray) throws IOException {
         Predicate<Path> ofTopic =
@@ -145,28 +145,42 @@ public final class LogUpkeep {
         for (LogDir dir : dirs.online()) {
             for (Path directory :
                     marked(dir, LogFileNames.STRAY_DIR).filter(ofTopic).toList()) {
-                TopicPartition tp = LogFileNames.partition(
-                                directory.getFileName().toString())
-                        .orElseThrow();
-                // Nobody would take a new key away again, and the mark would stay with it.
-                boolean hasKey = Files.exists(directory.resolve(TopicKeyFile.NAME));
-                LogLoader loader = new LogLoader(
-                        contexts.apply(dir, tp),
-                        directory,
-                        configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(hasKey))),
-                        new LogLoader.Checkpoint(0, 0, 0, false));
-                try {
-                    UnifiedLog log = loader.load();
-                    try {
-                        onStray.run(log);
-                    } finally {
-                        log.close();
-                    }
-                } finally {
-                    loader.abandon();
-                }
+                change(dir, directory, () -> open(dir, directory, topic, onStray));
             }
             PlatformFiles.flushDirectory(dir.path());
+        }
+    }
+
+    /** The stray directories of the log directories that are online. It does not access the disk. */
+    public List<StrayDir> strays() {
+        return dirs.online().stream().flatMap(dir -> dir.strays().all().stream()).toList();
+    }
+
+    private static void change(LogDir dir, Path stray, PlatformFiles.Change change) throws IOException {
+        if (!dir.strays().tryChange(stray, change)) {
+            throw new IOException("Records are being set aside in " + stray);
+        }
+    }
+
+    private void open(LogDir dir, Path directory, String topic, Work work) throws IOException {
+        TopicPartition tp =
+                LogFileNames.partition(directory.getFileName().toString()).orElseThrow();
+        // A directory without a key gets none, because its topic may be gone or another one.
+        boolean hasKey = Files.exists(directory.resolve(TopicKeyFile.NAME));
+        LogLoader loader = new LogLoader(
+                contexts.apply(dir, tp),
+                directory,
+                configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(hasKey))),
+                new LogLoader.Checkpoint(0, 0, 0, false));
+        try {
+            UnifiedLog log = loader.load();
+            try {
+                work.run(log);
+            } finally {
+                log.close();
+            }
+        } finally {
+            loader.abandon();
         }
     }
 

@@ -56,6 +56,18 @@ public interface PartitionLog {
      */
     void truncateTo(long offset);
 
+    /**
+     * Moves the records from an offset on into a stray directory, if any of them is below the high watermark or {@link #doubtTail in
+     * doubt}. Otherwise it does nothing. It waits for the disk. If that is full, it throws and the log keeps its records.
+     */
+    void setAsideFrom(long offset);
+
+    /**
+     * Makes {@link #setAsideFrom} treat all records that the log has now as committed, until the broker stops. Call it if the leader
+     * may lack acknowledged records. Safe from any thread, and takes no lock.
+     */
+    void doubtTail();
+
     /** Deletes all records. The log continues at this offset. */
     void truncateFullyAndStartAt(long offset);
 

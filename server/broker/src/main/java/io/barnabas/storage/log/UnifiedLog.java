@@ -346,6 +346,16 @@ public final class UnifiedLog implements PartitionLog {
     }
 
     @Override
+    public void doubtTail() {
+        truncation.doubtTail();
+    }
+
+    @Override
+    public void setAsideFrom(long offset) {
+        truncation.setAsideFrom(offset, topicId());
+    }
+
+    @Override
     public void truncateTo(long targetOffset) {
         truncation.truncateTo(targetOffset);
     }

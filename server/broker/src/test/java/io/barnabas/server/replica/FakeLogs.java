@@ -63,6 +63,11 @@ final class FakeLogs implements PartitionLogs {
     }
 
     @Override
+    public void setAside(TopicPartition topicPartition, String reason) {
+        logs.remove(topicPartition);
+    }
+
+    @Override
     public void forget(String topic) {
         prepared.remove(topic);
     }

@@ -16,6 +16,12 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public void setAsideFrom(long offset) {}
+
+    @Override
+    public void doubtTail() {}
+
+    @Override
     public void setRetentionListener(Runnable listener) {}
 
     @Override

@@ -44,6 +44,16 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
+    public void setAsideFrom(long offset) {
+        log.setAsideFrom(offset);
+    }
+
+    @Override
+    public void doubtTail() {
+        log.doubtTail();
+    }
+
+    @Override
     public void truncateFullyAndStartAt(long offset) {
         log.truncateFullyAndStartAt(offset);
     }

@@ -99,6 +99,16 @@ public final class SimLogs extends LogManagerLogs {
     @Override
     public void delete(TopicPartition topicPartition) {
         super.delete(topicPartition);
+        onRemoved(topicPartition);
+    }
+
+    @Override
+    public void setAside(TopicPartition topicPartition, String reason) {
+        super.setAside(topicPartition, reason);
+        onRemoved(topicPartition);
+    }
+
+    private void onRemoved(TopicPartition topicPartition) {
         open.remove(topicPartition);
         wrapped.remove(topicPartition);
         disk.onDeleted(topicPartition);

@@ -68,6 +68,13 @@ public final class WatchedLog extends ForwardingLog {
     }
 
     @Override
+    public void setAsideFrom(long offset) {
+        long end = real.logEndOffset();
+        real.setAsideFrom(offset);
+        truncations += real.logEndOffset() < end ? 1 : 0;
+    }
+
+    @Override
     public void truncateTo(long offset) {
         truncations += offset < real.logEndOffset() ? 1 : 0;
         real.truncateTo(offset);

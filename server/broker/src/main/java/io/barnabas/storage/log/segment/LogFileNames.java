@@ -37,7 +37,7 @@ public final class LogFileNames {
     /** A replica that is being moved into this log directory. */
     public static final String FUTURE_DIR = "-future";
 
-    /** A replica that does not belong on this broker. */
+    /** A log, or the tail of one, that is set aside for the operator. */
     public static final String STRAY_DIR = "-stray";
 
     private static final int MAX_DIR_NAME = 255;
@@ -108,6 +108,11 @@ public final class LogFileNames {
     /** Of a log that is to take the place of one in another log directory; shortened where the topic's name is long. */
     public static String futureDirectoryName(TopicPartition tp, String uniqueId) {
         return markedDirectoryName(tp, uniqueId, FUTURE_DIR);
+    }
+
+    /** Of a log, or the tail of one, that is set aside; shortened where the topic's name is long. */
+    public static String strayDirectoryName(TopicPartition tp, String uniqueId) {
+        return markedDirectoryName(tp, uniqueId, STRAY_DIR);
     }
 
     private static String markedDirectoryName(TopicPartition tp, String uniqueId, String mark) {

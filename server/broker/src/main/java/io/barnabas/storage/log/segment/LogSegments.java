@@ -1,5 +1,8 @@
 package io.barnabas.storage.log.segment;
 
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.RecordBatch;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -114,5 +117,22 @@ public final class LogSegments {
             }
         }
         return high;
+    }
+
+    /** The last batch that ends below {@code offset}, of which only the header is read; null if there is none. */
+    public RecordBatch lastBatchBelow(long offset) throws IOException {
+        for (LogSegment segment = floor(offset - 1); segment != null; segment = floor(segment.baseOffset() - 1)) {
+            FileBatchCursor cursor =
+                    segment.batches(segment.offsetIndex().lookup(offset - 1).position());
+            int position = -1;
+            while (cursor.next() && cursor.header().lastOffset() < offset) {
+                position = cursor.position();
+            }
+            if (position >= 0) {
+                cursor = segment.batches(position);
+                return cursor.next() ? cursor.header() : null;
+            }
+        }
+        return null;
     }
 }

@@ -1,0 +1,79 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.SegmentTail;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The stray directory for the records of a log from an offset on. The caller holds the log's lock. */
+final class StrayTail {
+    private final LocalLog local;
+    private final Optional<Uuid> topicId;
+    private final long offset;
+    private final Path directory;
+
+    /** The name follows from the records, so that an attempt after a crash replaces the copy of the one before. */
+    StrayTail(LogState log, Optional<Uuid> topicId, long offset) throws IOException {
+        this.local = log.local;
+        this.topicId = topicId;
+        this.offset = offset;
+        RecordBatch last = local.segments().lastBatchBelow(log.logEndOffset());
+        String records = topicId + " " + offset + " "
+                + (last == null ? "" : last.lastOffset() + " " + last.partitionLeaderEpoch() + " " + last.crc());
+        String id = UUID.nameUUIDFromBytes(records.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .replace("-", "");
+        this.directory = local.directory().resolveSibling(LogFileNames.strayDirectoryName(log.topicPartition(), id));
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Creates the directory, with a copy from the one segment that stays in the log. The log does not change. */
+    void create() throws IOException {
+        boolean isNew = !Files.exists(directory);
+        try {
+            Files.createDirectories(directory);
+            if (topicId.isPresent()) {
+                PartitionMetadataFile metadata = new PartitionMetadataFile(directory);
+                metadata.write(topicId.get());
+                metadata.flush();
+            }
+            LogDir dir = local.context().logDir();
+            TopicKey key = local.key();
+            if (key != null) {
+                dir.keys().store(dir, directory, key);
+            }
+            LogSegment segment = local.segments().floor(offset);
+            SegmentTail.copy(segment, offset, directory, segment.isEncrypted() ? key : local.keyForNewSegments());
+            PlatformFiles.flushDirectory(directory);
+            PlatformFiles.flushDirectory(dir.path());
+        } catch (IOException e) {
+            if (isNew) {
+                LocalLog.deleteTree(directory);
+            }
+            throw e;
+        }
+    }
+
+    /** Takes the segments that have left the log, newest first. Each move is flushed, so that a crash leaves no hole in the log. */
+    void take(List<LogSegment> segments) throws IOException {
+        for (LogSegment segment : segments) {
+            SegmentTail.move(segment, directory);
+            PlatformFiles.flushDirectory(directory);
+            PlatformFiles.flushDirectory(local.directory());
+        }
+    }
+}
