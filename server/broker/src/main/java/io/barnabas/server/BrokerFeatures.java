@@ -138,7 +138,7 @@ public final class BrokerFeatures {
                 createTransactions(endPoints),
                 createCoordinatorLookup(),
                 createTokens(),
-                createStrayLogs(),
+                createStrayLogs(endPoints),
                 createBalancer(endPoints),
                 createEncryption(),
                 createErasure(endPoints));
@@ -341,21 +341,23 @@ public final class BrokerFeatures {
                 () -> {});
     }
 
-    private Feature createStrayLogs() {
+    private Feature createStrayLogs(IntFunction<EndPoint> endPoints) {
+        BrokerClient leaders = brokerClient(endPoints, "stray-logs");
         BrokerExecutors executors = ports.executors();
         StrayLogs strays = new StrayLogs(
                 brokerId,
                 ports.logs(),
                 metadataCache,
-                replicaManager::hasRole,
+                replicaManager,
                 ports.coordination()::storedPartitions,
+                leaders::send,
                 executors.stateChanges());
         return new Feature(
                 "the stray logs",
                 services -> List.of(),
                 services -> strays.start(executors.logScheduler()),
                 NOTHING_TO_LOAD,
-                () -> {});
+                leaders::close);
     }
 
     private Feature createBalancer(IntFunction<EndPoint> endPoints) {

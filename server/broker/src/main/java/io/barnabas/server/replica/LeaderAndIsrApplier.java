@@ -176,6 +176,9 @@ final class LeaderAndIsrApplier {
                 && !state.isr().contains(brokerId)) {
             logs.deleteIfOutdated(tp, topicId, state.isr().size());
         }
+        if (state.isNew() && !state.addingReplicas().contains(brokerId)) {
+            setAsideOtherTopic(tp, topicId);
+        }
         hosted.onReassignment(state.addingReplicas(), state.removingReplicas());
         PartitionState before = hosted.partition().state();
         Errors outcome = changeRole(hosted, topicId, state.isNew(), LeaderAndIsrState.of(state, controller.epoch()));
@@ -189,6 +192,19 @@ final class LeaderAndIsrApplier {
         }
         StateChangeLogger.onRole(brokerId, hosted, before, state);
         return outcome;
+    }
+
+    /** The controller has just created the partition, so a log with another topic id is left from a deleted topic. */
+    private void setAsideOtherTopic(TopicPartition tp, Uuid topicId) {
+        Uuid ofLog = logs.topicId(tp);
+        if (!ofLog.equals(Uuid.ZERO_UUID) && !topicId.equals(Uuid.ZERO_UUID) && !ofLog.equals(topicId)) {
+            try {
+                logs.setAside(tp, "It is left from an earlier topic of the same name.");
+                logs.prepare(Set.of(tp));
+            } catch (ApiException e) {
+                LOG.warn("[Broker id={}] The new partition {} stays offline: {}", brokerId, tp, e.getMessage());
+            }
+        }
     }
 
     private void tellFetchers(HostedPartition hosted, boolean isNew) {

@@ -30,6 +30,7 @@ public class LogManagerLogs implements PartitionLogs {
 
     private final LogManager logManager;
     private final TopicOverrides overrides;
+    private volatile Runnable roomListener = () -> {};
 
     /** @param overrides what the log manager was started with */
     public LogManagerLogs(LogManager logManager, TopicOverrides overrides) {
@@ -89,6 +90,12 @@ public class LogManagerLogs implements PartitionLogs {
     public void setRoomListener(Runnable listener) {
         logManager.setRoomListener(listener);
         overrides.setRetryListener(listener);
+        roomListener = listener;
+    }
+
+    @Override
+    public void askForRoles() {
+        roomListener.run();
     }
 
     @Override
@@ -133,6 +140,16 @@ public class LogManagerLogs implements PartitionLogs {
         Map<TopicPartition, Uuid> ids = new HashMap<>();
         logManager.allLogs().forEach(log -> log.topicId().ifPresent(id -> ids.put(log.topicPartition(), id)));
         return ids;
+    }
+
+    @Override
+    public Uuid topicId(TopicPartition topicPartition) {
+        return logManager.getLog(topicPartition).flatMap(UnifiedLog::topicId).orElse(Uuid.ZERO_UUID);
+    }
+
+    @Override
+    public Optional<LastBatch> lastBatch(TopicPartition topicPartition) {
+        return logManager.getLog(topicPartition).map(UnifiedLog::lastBatch).map(LastBatch::of);
     }
 
     @Override

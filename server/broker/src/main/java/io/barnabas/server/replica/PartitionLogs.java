@@ -3,10 +3,12 @@ package io.barnabas.server.replica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -43,6 +45,13 @@ public interface PartitionLogs {
         }
     }
 
+    /** Identifies the last batch of a log. */
+    record LastBatch(long lastOffset, long crc) {
+        static LastBatch of(RecordBatch batch) {
+            return new LastBatch(batch.lastOffset(), batch.crc());
+        }
+    }
+
     /** Which directories were shut down cleanly before this start. */
     List<LogDirAtStart> atStart();
 
@@ -76,6 +85,9 @@ public interface PartitionLogs {
     /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
     default void setRoomListener(Runnable listener) {}
 
+    /** Calls that listener, because a log that was refused can be created now. */
+    default void askForRoles() {}
+
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
@@ -99,6 +111,12 @@ public interface PartitionLogs {
 
     /** The topic ids of the loaded logs that have one. It does not access the disk. */
     Map<TopicPartition, Uuid> topicIds();
+
+    /** The topic id of a loaded log; {@link Uuid#ZERO_UUID} if there is none. */
+    Uuid topicId(TopicPartition topicPartition);
+
+    /** Empty if the partition has no loaded log, or no records in it. */
+    Optional<LastBatch> lastBatch(TopicPartition topicPartition);
 
     /** All directories with their logs. */
     List<Directory> describe();

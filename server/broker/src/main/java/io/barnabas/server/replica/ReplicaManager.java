@@ -13,6 +13,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataDelta;
+import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
@@ -210,6 +211,12 @@ public final class ReplicaManager {
     /** Whether a partition is hosted, or has a role that waits for its log. Blocks. */
     public synchronized boolean hasRole(TopicPartition tp) {
         return partitions.get(tp) != null || waitingRoles.contains(tp);
+    }
+
+    /** Whether the partition's log is served, or will be when it is loaded. */
+    synchronized boolean usesLog(TopicPartition tp) {
+        HostedPartition hosted = partitions.get(tp);
+        return hosted == null ? waitingRoles.contains(tp) : !(hosted.partition().state() instanceof Offline);
     }
 
     /** UpdateMetadata: the image of the cluster changes, and replicas that have moved to other brokers stop. Blocks. */

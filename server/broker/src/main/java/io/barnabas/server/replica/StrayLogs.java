@@ -3,36 +3,59 @@ package io.barnabas.server.replica;
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchRequestData.FetchTopic;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the logs of replicas that have moved away while this broker was down. No controller sends StopReplica for them later.
- * Logs of deleted topics and logs without a topic id stay, because nothing shows that their records exist elsewhere.
+ * Clears away the logs that are left behind while this broker is down: of replicas that have moved, and of deleted topics whose name is
+ * in use again. No controller sends StopReplica for them later. ZooKeeper may be an old copy, so only the leader's answer counts as proof.
+ * Other logs of deleted topics, and logs without a topic id, stay.
  */
 public final class StrayLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
     private static final long INTERVAL_MS = 10_000;
     private static final int MAX_PER_CHECK = 1_000;
+    /** The last version that only a leader answers. It has zstd, and converts nothing. */
+    private static final int FETCH_FROM_LEADER = 10;
+
+    private static final int FETCH_BY_TOPIC_ID = 13;
 
     private final int brokerId;
     private final PartitionLogs logs;
     private final MetadataCache metadata;
-    private final Predicate<TopicPartition> hasRole;
+    private final ReplicaManager replicas;
     private final Function<Map<TopicPartition, Uuid>, CompletableFuture<Map<TopicPartition, PartitionImage>>> store;
+    private final Leaders leaders;
     private final Executor stateChanges;
     private CompletableFuture<?> lastCheck = CompletableFuture.completedFuture(null);
+
+    /** Sends a fetch to another broker. */
+    @FunctionalInterface
+    public interface Leaders {
+        /** @param reader runs while the response is valid */
+        CompletableFuture<Boolean> fetch(
+                int broker, FetchRequestData request, int maxVersion, Function<FetchResponseData, Boolean> reader);
+    }
 
     /**
      * @param store reads the partitions whose topics have the given ids
@@ -42,14 +65,16 @@ public final class StrayLogs {
             int brokerId,
             PartitionLogs logs,
             MetadataCache metadata,
-            Predicate<TopicPartition> hasRole,
+            ReplicaManager replicas,
             Function<Map<TopicPartition, Uuid>, CompletableFuture<Map<TopicPartition, PartitionImage>>> store,
+            Leaders leaders,
             Executor stateChanges) {
         this.brokerId = brokerId;
         this.logs = logs;
         this.metadata = metadata;
-        this.hasRole = hasRole;
+        this.replicas = replicas;
         this.store = store;
+        this.leaders = leaders;
         this.stateChanges = stateChanges;
     }
 
@@ -59,46 +84,147 @@ public final class StrayLogs {
                 Failures.guarded(this::check), INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Reads from the store only if the metadata shows a stray log. */
+    /** Asks the store and the leaders only if the metadata shows a stray log. */
     void check() {
         if (!lastCheck.isDone()) {
             return;
         }
-        Map<TopicPartition, Uuid> suspects = new TreeMap<>();
+        Map<TopicPartition, Uuid> moved = new TreeMap<>();
+        Map<TopicPartition, Uuid> blocking = new TreeMap<>();
         logs.topicIds().forEach((tp, topicId) -> {
-            if (suspects.size() < MAX_PER_CHECK && isStrayInMetadata(tp, topicId)) {
-                suspects.put(tp, topicId);
+            if (moved.size() < MAX_PER_CHECK && hasMoved(tp, topicId)) {
+                moved.put(tp, topicId);
+            } else if (blocking.size() < MAX_PER_CHECK && blocksNewTopic(tp, topicId)) {
+                blocking.put(tp, topicId);
             }
         });
-        if (!suspects.isEmpty()) {
-            lastCheck = store.apply(suspects)
-                    .thenAcceptAsync(stored -> delete(suspects, stored), stateChanges)
+        CompletableFuture<?> check = inTurn(blocking, this::clearBlocking);
+        if (!moved.isEmpty()) {
+            check = check.thenCompose(done -> store.apply(moved))
+                    .thenCompose(stored -> inTurn(moved, (tp, topicId) -> clearMoved(tp, topicId, stored.get(tp))));
+        }
+        lastCheck = check.exceptionally(thrown -> {
+            LOG.warn("Could not check the logs of moved replicas. Trying again soon: {}", thrown.toString());
+            return null;
+        });
+    }
+
+    /** One at a time, because each answer holds a batch, and the controller's requests must get their turn. */
+    private CompletableFuture<?> inTurn(
+            Map<TopicPartition, Uuid> suspects, BiFunction<TopicPartition, Uuid, CompletableFuture<Void>> step) {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (Map.Entry<TopicPartition, Uuid> each : suspects.entrySet()) {
+            all = all.thenComposeAsync(done -> step.apply(each.getKey(), each.getValue()), stateChanges)
                     .exceptionally(thrown -> {
-                        LOG.warn(
-                                "Could not delete the logs of moved replicas. Trying again soon: {}",
-                                thrown.toString());
+                        LOG.warn("The old log of {} stays until the next check: {}", each.getKey(), thrown.toString());
                         return null;
                     });
         }
+        return all;
     }
 
-    private void delete(Map<TopicPartition, Uuid> suspects, Map<TopicPartition, PartitionImage> stored) {
-        Map<TopicPartition, Uuid> present = logs.topicIds();
-        suspects.forEach((tp, topicId) -> {
-            if (isSafeElsewhere(stored.get(tp))
-                    && topicId.equals(present.get(tp))
-                    && isStrayInMetadata(tp, topicId)
-                    && !hasRole.test(tp)) {
-                LOG.info(
-                        "Deleting the log of {}: it has moved to brokers {} while this broker was away",
-                        tp,
-                        stored.get(tp).replicas());
-                logs.delete(tp);
-            }
-        });
+    /** The high watermark on disk lags behind, so the last batch of the whole log may be committed, and is the one to compare. */
+    private CompletableFuture<Void> clearMoved(TopicPartition tp, Uuid topicId, PartitionImage stored) {
+        if (!isSafeElsewhere(stored)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Optional<LastBatch> last = logs.lastBatch(tp);
+        CompletableFuture<Boolean> proof = last.map(batch -> leaders.fetch(
+                        stored.leader(),
+                        fetch(new FetchTopic().setTopic(tp.topic()), stored, batch.lastOffset()),
+                        FETCH_FROM_LEADER,
+                        response -> has(response, batch)))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
+        return proof.thenAcceptAsync(
+                isProven -> {
+                    if (!logs.topicId(tp).equals(topicId)
+                            || !hasMoved(tp, topicId)
+                            || replicas.hasRole(tp)
+                            || !logs.lastBatch(tp).equals(last)) {
+                        return;
+                    }
+                    if (isProven) {
+                        LOG.info("Deleting the log of {}: brokers {} have its records now", tp, stored.replicas());
+                        logs.delete(tp);
+                    } else {
+                        logs.setAside(
+                                tp,
+                                "The partition belongs to brokers " + stored.replicas()
+                                        + ", but its leader has not shown this log's last batch.");
+                    }
+                },
+                stateChanges);
     }
 
-    private boolean isStrayInMetadata(TopicPartition tp, Uuid topicId) {
+    /** False also after retention or compaction, or without the permission to read. Throws if it is worth asking again. */
+    private static boolean has(FetchResponseData response, LastBatch batch) {
+        Errors error = errorOf(response);
+        if (error.retriable()) {
+            throw error.exception();
+        }
+        RecordBatch found = error == Errors.NONE && answer(response).records() instanceof MemoryRecords records
+                ? records.firstBatch()
+                : null;
+        return found != null && LastBatch.of(found).equals(batch);
+    }
+
+    /** The metadata is not enough: if a living topic has got another id, the replica that it names as the leader is offline too. */
+    private CompletableFuture<Void> clearBlocking(TopicPartition tp, Uuid oldId) {
+        if (!blocksNewTopic(tp, oldId) || replicas.usesLog(tp)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Uuid newId = metadata.image().topicId(tp.topic());
+        PartitionImage partition = metadata.image().partition(tp);
+        return leaders.fetch(
+                        partition.leader(),
+                        fetch(new FetchTopic().setTopicId(newId), partition, 0),
+                        FETCH_BY_TOPIC_ID,
+                        response -> errorOf(response) == Errors.NONE || errorOf(response) == Errors.OFFSET_OUT_OF_RANGE)
+                .thenAcceptAsync(
+                        leads -> {
+                            if (leads && logs.topicId(tp).equals(oldId) && !replicas.usesLog(tp)) {
+                                logs.setAside(
+                                        tp, "Broker " + partition.leader() + " leads a new topic of the same name.");
+                                logs.askForRoles();
+                            }
+                        },
+                        stateChanges);
+    }
+
+    /** A consumer's request for one batch. */
+    private static FetchRequestData fetch(FetchTopic topic, PartitionImage partition, long offset) {
+        topic.setPartitions(List.of(new FetchRequestData.FetchPartition()
+                .setPartition(partition.partitionIndex())
+                .setCurrentLeaderEpoch(partition.leaderEpoch())
+                .setFetchOffset(offset)
+                .setPartitionMaxBytes(1)));
+        return new FetchRequestData().setTopics(List.of(topic));
+    }
+
+    private static Errors errorOf(FetchResponseData response) {
+        return Errors.forCode(
+                response.errorCode() != 0
+                        ? response.errorCode()
+                        : answer(response).errorCode());
+    }
+
+    private static FetchResponseData.PartitionData answer(FetchResponseData response) {
+        return response.responses().get(0).partitions().get(0);
+    }
+
+    private boolean blocksNewTopic(TopicPartition tp, Uuid topicId) {
+        MetadataImage image = metadata.image();
+        Uuid newId = image.topicId(tp.topic());
+        PartitionImage partition = image.partition(tp);
+        return !newId.equals(topicId)
+                && !newId.equals(Uuid.ZERO_UUID)
+                && partition != null
+                && partition.replicas().contains(brokerId)
+                && partition.leader() >= 0
+                && partition.leader() != brokerId;
+    }
+
+    private boolean hasMoved(TopicPartition tp, Uuid topicId) {
         MetadataImage image = metadata.image();
         return image.topicId(tp.topic()).equals(topicId) && isSafeElsewhere(image.partition(tp));
     }

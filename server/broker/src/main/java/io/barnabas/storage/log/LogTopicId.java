@@ -32,7 +32,10 @@ final class LogTopicId {
             throw new ApiException(
                     Errors.INCONSISTENT_TOPIC_ID,
                     "Tried to assign topic ID " + newId + " to log for topic partition " + topicPartition
-                            + ", but log already contained topic ID " + id);
+                            + ", but log already contained topic ID " + id
+                            + ". The log stays offline and unchanged, unless another replica leads under the new ID."
+                            + " If it is the same topic, stop the broker and delete partition.metadata in the log's"
+                            + " folder. If the log is left from a deleted topic, move the folder away instead");
         }
         if (id == null) {
             file.write(newId);

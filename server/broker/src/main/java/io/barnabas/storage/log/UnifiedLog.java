@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
@@ -234,6 +235,12 @@ public final class UnifiedLog implements PartitionLog {
             return state.reader.read(
                     startOffset, maxBytes, minOneMessage, state.offsets.readLimit(isolation), committed);
         });
+    }
+
+    /** The header of the last batch; null if the log has no records. */
+    public RecordBatch lastBatch() {
+        RecordBatch last = readFiles("reading from", () -> local.segments().lastBatchBelow(logEndOffset()));
+        return last == null || last.lastOffset() < logStartOffset() ? null : last;
     }
 
     /** Answers the special time stamps of {@link OffsetQuery}, too. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Logs in memory. */
@@ -23,7 +24,10 @@ final class FakeLogs implements PartitionLogs {
     final List<TopicPartition> deleted = new ArrayList<>();
     final Set<String> prepared = new HashSet<>();
     final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
+    final List<TopicPartition> setAside = new ArrayList<>();
     int checkpoints;
+    boolean askedForRoles;
+    LastBatch lastBatch;
 
     /** If set, the log of every partition. */
     PartitionLog given;
@@ -65,6 +69,23 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public void setAside(TopicPartition topicPartition, String reason) {
         logs.remove(topicPartition);
+        topicIds.remove(topicPartition);
+        setAside.add(topicPartition);
+    }
+
+    @Override
+    public void askForRoles() {
+        askedForRoles = true;
+    }
+
+    @Override
+    public Uuid topicId(TopicPartition topicPartition) {
+        return topicIds.getOrDefault(topicPartition, Uuid.ZERO_UUID);
+    }
+
+    @Override
+    public Optional<LastBatch> lastBatch(TopicPartition topicPartition) {
+        return Optional.ofNullable(lastBatch);
     }
 
     @Override

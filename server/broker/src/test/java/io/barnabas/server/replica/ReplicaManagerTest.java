@@ -102,6 +102,27 @@ class ReplicaManagerTest {
         assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION, change(ReplicaFixture.leaderAndIsr(1, 1, 8, List.of(1, 2), 3)));
     }
 
+    @Test
+    void shouldSetTheLogOfAnotherTopicIdAsideOnlyForAPartitionThatWasJustCreated() {
+        // Given
+        TopicPartition orders = new TopicPartition("orders", 0);
+        broker.logs.topicIds.put(orders, new Uuid(8, 8));
+        LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, 0, 0, List.of(0), 0);
+        var state = request.topicStates().get(0).partitionStates().get(0);
+
+        // When the partition is old, or only this replica is new
+        state.setIsNew(false);
+        change(request);
+        state.setIsNew(true).setAddingReplicas(List.of(0));
+        change(request);
+        assertEquals(List.of(), broker.logs.setAside);
+
+        // When the partition is new
+        state.setAddingReplicas(List.of());
+        change(request);
+        assertEquals(List.of(orders), broker.logs.setAside);
+    }
+
     private Errors change(LeaderAndIsrRequestData request) {
         var response = broker.manager.becomeLeaderOrFollower(request, (short) 7);
         return Errors.forCode(response.topics().get(0).partitionErrors().get(0).errorCode());

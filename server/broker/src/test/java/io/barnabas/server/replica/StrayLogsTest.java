@@ -1,18 +1,28 @@
 package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
+import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
+import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +33,8 @@ class StrayLogsTest {
     private final ReplicaFixture broker = new ReplicaFixture();
     private final List<CompletableFuture<Map<TopicPartition, PartitionImage>>> reads = new ArrayList<>();
     private final StrayLogs strays =
-            new StrayLogs(0, broker.logs, broker.metadataCache, broker.manager::hasRole, this::read, Runnable::run);
+            new StrayLogs(0, broker.logs, broker.metadataCache, broker.manager, this::read, this::fetch, Runnable::run);
+    private final PartitionData answer = new PartitionData().setRecords(batch(7, 42));
 
     private PartitionImage moved;
 
@@ -31,6 +42,71 @@ class StrayLogsTest {
     void move() {
         broker.logs.topicIds.put(ORDERS, ReplicaFixture.TOPIC_ID);
         moved = update(1, List.of(1, 2), List.of(1, 2));
+        broker.logs.lastBatch = new LastBatch(7, 42);
+    }
+
+    @Test
+    void shouldSetTheLogAsideUnlessTheLeaderHasItsLastBatch() {
+        List<Runnable> leaders = List.of(
+                () -> answer.setRecords(batch(7, 43)),
+                () -> answer.setRecords(batch(8, 42)),
+                () -> answer.setRecords(MemoryRecords.EMPTY),
+                () -> answer.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code()));
+        for (Runnable leader : leaders) {
+            move();
+            leader.run();
+
+            strays.check();
+            reads.remove(0).complete(Map.of(ORDERS, moved));
+        }
+
+        assertEquals(List.of(), broker.logs.deleted);
+        assertEquals(leaders.size(), broker.logs.setAside.size());
+    }
+
+    @Test
+    void shouldLeaveTheLogAloneWhileTheLeaderCannotAnswer() {
+        answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+
+        strays.check();
+        reads.get(0).complete(Map.of(ORDERS, moved));
+
+        assertEquals(List.of(), broker.logs.deleted);
+        assertEquals(List.of(), broker.logs.setAside);
+    }
+
+    @Test
+    void shouldSetTheLogOfAnotherTopicIdAsideOnlyWhenTheLeaderServesTheNewOne() {
+        // Given a leader whose log has the old id too
+        broker.logs.topicIds.put(ORDERS, new Uuid(8, 8));
+        update(1, List.of(1, 0), List.of(1));
+        answer.setErrorCode(Errors.INCONSISTENT_TOPIC_ID.code());
+        strays.check();
+        assertEquals(List.of(), broker.logs.setAside);
+
+        // When it serves the new id
+        answer.setErrorCode(Errors.NONE.code());
+        strays.check();
+
+        // Then
+        assertEquals(List.of(ORDERS), broker.logs.setAside);
+        assertTrue(broker.logs.askedForRoles);
+    }
+
+    private CompletableFuture<Boolean> fetch(
+            int leader, FetchRequestData request, int maxVersion, Function<FetchResponseData, Boolean> reader) {
+        return CompletableFuture.completedFuture(new FetchResponseData()
+                        .setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(answer)))))
+                .thenApply(reader);
+    }
+
+    /** The header of a batch in format 2. */
+    private static MemoryRecords batch(long offset, int crc) {
+        return new MemoryRecords(ByteBuffer.allocate(61)
+                .putLong(0, offset)
+                .putInt(8, 49)
+                .put(16, (byte) 2)
+                .putInt(17, crc));
     }
 
     @Test
