@@ -5,6 +5,7 @@ import static io.barnabas.common.Quantities.count;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.encryption.Survey.Broker;
 import io.barnabas.tools.encryption.Survey.Kind;
@@ -24,6 +25,9 @@ final class Remaining {
 
     /** In polls, for what ends by itself. The slowest is the removal of a deleted topic's files, after a minute by default. */
     private static final int DELAY_PATIENCE = 180;
+
+    /** In polls. A broker looks at its stray logs every five seconds. */
+    private static final int STRAY_PATIENCE = 30;
 
     /** Each sentence with the partitions that it is about, if any. */
     private final Map<String, List<TopicPartition>> reasons = new LinkedHashMap<>();
@@ -80,6 +84,10 @@ final class Remaining {
                 boolean stuck = broker.answer().replicas().stream().anyMatch(log -> log.problem() != null);
                 remaining.add(broker, null, " still has the mark that stops Apache Kafka.", stuck ? 0 : DELAY_PATIENCE);
             }
+            for (StrayKey stray : broker.answer().strayKeys()) {
+                String text = " has the encrypted stray log " + stray.path() + ". If it stays, move or delete it.";
+                remaining.add(broker, null, text, 0);
+            }
         }
         return remaining;
     }
@@ -97,6 +105,12 @@ final class Remaining {
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             String key = newest.get(broker.id());
+            for (StrayKey stray : broker.answer().strayKeys()) {
+                if (!stray.masterKey().equals(key)) {
+                    String text = " still needs " + stray.masterKey() + " for the stray log " + stray.path() + ".";
+                    remaining.add(broker, null, text, STRAY_PATIENCE);
+                }
+            }
             if (key == null
                     && (broker.answer().marked() || !broker.answer().masterKey().isEmpty())) {
                 remaining.add(

@@ -53,6 +53,7 @@ public final class Encryption {
     private final LogUpkeep upkeep;
     private final Keyring ring;
     private final TopicGauges topicGauges;
+    private final StrayKeys strays;
     /** Logs that had or needed a key, with the settings for which nothing was left to do. */
     private final Map<UnifiedLog, LogConfig> settled = new ConcurrentHashMap<>();
 
@@ -72,6 +73,7 @@ public final class Encryption {
         this.upkeep = logs.upkeep();
         this.ring = ring;
         this.topicGauges = new TopicGauges(metrics);
+        this.strays = new StrayKeys(rewrites);
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
         this.refreshedNs = retriedNs - REFRESH_NS;
         upkeep.keys().use(ring);
@@ -125,6 +127,9 @@ public final class Encryption {
     private void check() {
         if (rewrites.time().nanoseconds() - retriedNs >= RETRY_NS) {
             retry();
+            if (upkeep.keys().isMarked()) {
+                strays.check(log -> isPlain(log) && !isOrphan(log));
+            }
             retriedNs = rewrites.time().nanoseconds();
         }
         if (ring.hasMasterKey()) {
@@ -276,6 +281,7 @@ public final class Encryption {
                 .setMasterKeyProblem(ring.hasMasterKey() ? masterKeyProblem : Keyring.NO_MASTER_KEY)
                 .setEncryptsByDefault(upkeep.encryptsByDefault())
                 .setMarked(upkeep.keys().isMarked())
+                .setStrayKeys(strays.describe(wanted))
                 .setReplicas(List.copyOf(replicas.values()));
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -145,7 +146,9 @@ public final class LogUpkeep {
         for (LogDir dir : dirs.online()) {
             for (Path directory :
                     marked(dir, LogFileNames.STRAY_DIR).filter(ofTopic).toList()) {
-                change(dir, directory, () -> open(dir, directory, topic, onStray));
+                // A directory without a key gets none, because its topic may be gone or another one.
+                boolean hasKey = Files.exists(directory.resolve(TopicKeyFile.NAME));
+                change(dir, directory, () -> open(dir, directory, topic, hasKey, onStray));
             }
             PlatformFiles.flushDirectory(dir.path());
         }
@@ -156,21 +159,45 @@ public final class LogUpkeep {
         return dirs.online().stream().flatMap(dir -> dir.strays().all().stream()).toList();
     }
 
+    /** The name of the master key that a stray directory needs; empty if it has no key. */
+    public String masterKeyOf(StrayDir stray) throws IOException {
+        return TopicKeyFile.read(stray.path()).map(key -> key.masterKey()).orElse("");
+    }
+
+    /** Wraps the key of a stray directory with the newest master key. */
+    public void rewrap(StrayDir stray) throws IOException {
+        LogDir dir = dirOf(stray);
+        change(dir, stray.path(), () -> {
+            TopicKey key = keys().open(contexts.apply(dir, stray.partition()), stray.path());
+            if (key != null) {
+                keys().store(dir, stray.path(), keys().ring().rewrap(stray.partition().topic(), key));
+            }
+        });
+    }
+
+    /** Opens a stray directory as a log whose settings ask for no encryption. */
+    public void openAsPlain(StrayDir stray, Work work) throws IOException {
+        LogDir dir = dirOf(stray);
+        change(dir, stray.path(), () -> open(dir, stray.path(), stray.partition().topic(), false, work));
+    }
+
+    private LogDir dirOf(StrayDir stray) {
+        return dirs.at(stray.path().getParent().toString()).orElseThrow();
+    }
+
     private static void change(LogDir dir, Path stray, PlatformFiles.Change change) throws IOException {
         if (!dir.strays().tryChange(stray, change)) {
             throw new IOException("Records are being set aside in " + stray);
         }
     }
 
-    private void open(LogDir dir, Path directory, String topic, Work work) throws IOException {
+    private void open(LogDir dir, Path directory, String topic, boolean encrypted, Work work) throws IOException {
         TopicPartition tp =
                 LogFileNames.partition(directory.getFileName().toString()).orElseThrow();
-        // A directory without a key gets none, because its topic may be gone or another one.
-        boolean hasKey = Files.exists(directory.resolve(TopicKeyFile.NAME));
         LogLoader loader = new LogLoader(
                 contexts.apply(dir, tp),
                 directory,
-                configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(hasKey))),
+                configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(encrypted))),
                 new LogLoader.Checkpoint(0, 0, 0, false));
         try {
             UnifiedLog log = loader.load();

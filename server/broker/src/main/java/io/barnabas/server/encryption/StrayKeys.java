@@ -1,0 +1,85 @@
+package io.barnabas.server.encryption;
+
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
+import io.barnabas.storage.log.LogUpkeep;
+import io.barnabas.storage.log.StrayDir;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.cleaner.LogRewrites;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Wraps the keys of stray directories with the newest master key, and decrypts them after their topic. */
+final class StrayKeys {
+    private static final Logger LOG = LoggerFactory.getLogger(StrayKeys.class);
+    private static final String UNKNOWN = "an unknown master key";
+
+    private final LogRewrites rewrites;
+    private final LogUpkeep upkeep;
+    private final Map<StrayDir, String> masterKeys = new ConcurrentHashMap<>();
+
+    StrayKeys(LogRewrites rewrites) {
+        this.rewrites = rewrites;
+        this.upkeep = rewrites.logs().upkeep();
+    }
+
+    /**
+     * Runs on the rewriter's thread.
+     *
+     * @param isPlain whether a log belongs to a living topic, and has given up its key
+     */
+    void check(Predicate<UnifiedLog> isPlain) {
+        List<StrayDir> strays = upkeep.strays();
+        masterKeys.keySet().retainAll(Set.copyOf(strays));
+        for (StrayDir stray : strays) {
+            try {
+                masterKeys.put(stray, upkeep.masterKeyOf(stray));
+                update(stray, isPlain);
+                masterKeys.put(stray, upkeep.masterKeyOf(stray));
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("The key of {} is tried again", stray.path(), e);
+            }
+        }
+    }
+
+    private void update(StrayDir stray, Predicate<UnifiedLog> isPlain) throws IOException {
+        String masterKey = masterKeys.getOrDefault(stray, "");
+        if (masterKey.isEmpty()) {
+            return;
+        }
+        String newest = upkeep.keys().ring().newest();
+        if (!newest.isEmpty() && !newest.equals(masterKey)) {
+            upkeep.rewrap(stray);
+        }
+        // The broker knows the settings only of topics that it has a log of. Missing ones are no request to decrypt.
+        Optional<Uuid> topicId = new PartitionMetadataFile(stray.path()).read();
+        if (topicId.isPresent()
+                && rewrites.logs().allLogs().stream()
+                        .anyMatch(log -> log.topicId().equals(topicId) && isPlain.test(log))) {
+            upkeep.openAsPlain(stray, log -> {
+                while (rewrites.rewriter().recode(log)) {
+                    LOG.debug("Decrypted a segment of {}", stray.path());
+                }
+            });
+        }
+    }
+
+    /** The directories that have a key, or have not been looked at yet. It does not access the disk. */
+    List<StrayKey> describe(Predicate<String> topics) {
+        return upkeep.strays().stream()
+                .filter(stray -> upkeep.keys().isMarked() && topics.test(stray.partition().topic()))
+                .map(stray -> new StrayKey()
+                        .setPath(stray.path().toString())
+                        .setMasterKey(masterKeys.getOrDefault(stray, UNKNOWN)))
+                .filter(key -> !key.masterKey().isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.log.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Logs and tails that are set aside. */
+class StrayLogTest {
+    private RewrittenLogs logs;
+
+    @BeforeEach
+    void create(@TempDir Path root) {
+        logs = new RewrittenLogs(root);
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3", "true, 3", "false, 0"})
+    void shouldMoveACommittedTailOfSeveralSegments(boolean encrypted, long offset) throws IOException {
+        // Given
+        logs.encrypt(encrypted);
+        logs.start().append(40, "SECRET");
+        logs.log().updateHighWatermark(40);
+        assertTrue(logs.log().numberOfSegments() > 2);
+
+        // When
+        logs.log().setAsideFrom(offset);
+        logs.kill().start();
+
+        // Then
+        assertEquals(offset, logs.log().logEndOffset());
+        assertEquals(!encrypted, logs.isOnDisk("SECRET"));
+        assertEquals(1, strays().size());
+        assertEquals(LongStream.range(offset, 40).boxed().toList(), strayOffsets());
+    }
+
+    @Test
+    void shouldKeepAnUncommittedTailOnlyIfItIsInDoubt() throws IOException {
+        // Given
+        logs.start().append(6, "a");
+        logs.log().updateHighWatermark(2);
+
+        // When / Then
+        logs.log().setAsideFrom(2);
+        assertEquals(List.of(), strays());
+        logs.log().doubtTail();
+        logs.log().setAsideFrom(4);
+        assertEquals(List.of(4L, 5L), strayOffsets());
+    }
+
+    @Test
+    void shouldReplaceTheCopyOfAnInterruptedAttempt() throws IOException {
+        // Given a crash after the copy
+        logs.start().append(3, "a");
+        new StrayTail(logs.log().state, logs.log().topicId(), 1).create();
+        logs.kill().start().log().doubtTail();
+
+        // When
+        logs.log().setAsideFrom(1);
+
+        // Then
+        assertEquals(List.of(1L, 2L), strayOffsets());
+    }
+
+    @Test
+    void shouldListAWholeLogUntilTheOperatorRemovesIt() throws IOException {
+        // Given
+        logs.start().append(2, "a");
+
+        // When
+        Path stray = logs.manager.setAside(logs.log());
+
+        // Then
+        assertTrue(logs.manager.getLog(RewrittenLogs.TP).isEmpty());
+        assertEquals(stray, strays().get(0).path());
+        assertEquals(List.of(0L, 1L), strayOffsets());
+        LocalLog.deleteTree(stray);
+        logs.manager.lookForRoom();
+        assertEquals(List.of(), strays());
+    }
+
+    private List<StrayDir> strays() {
+        return logs.manager.upkeep().strays();
+    }
+
+    private List<Long> strayOffsets() throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        logs.manager.upkeep().sweep(RewrittenLogs.TP.topic(), stray -> {
+            for (LogSegment segment : stray.logSegments()) {
+                segment.records().toMemory().batches().forEach(batch -> offsets.add(batch.baseOffset()));
+            }
+        });
+        return offsets;
+    }
+}
