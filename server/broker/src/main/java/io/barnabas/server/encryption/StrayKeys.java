@@ -8,12 +8,13 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,7 @@ final class StrayKeys {
 
     private final LogRewrites rewrites;
     private final LogUpkeep upkeep;
-    private final Map<StrayDir, String> masterKeys = new ConcurrentHashMap<>();
+    private final Map<Path, String> masterKeys = new ConcurrentHashMap<>();
 
     StrayKeys(LogRewrites rewrites) {
         this.rewrites = rewrites;
@@ -38,12 +39,12 @@ final class StrayKeys {
      */
     void check(Predicate<UnifiedLog> isPlain) {
         List<StrayDir> strays = upkeep.strays();
-        masterKeys.keySet().retainAll(Set.copyOf(strays));
+        masterKeys.keySet().retainAll(strays.stream().map(StrayDir::path).collect(Collectors.toSet()));
         for (StrayDir stray : strays) {
             try {
-                masterKeys.put(stray, upkeep.masterKeyOf(stray));
+                masterKeys.put(stray.path(), upkeep.masterKeyOf(stray));
                 update(stray, isPlain);
-                masterKeys.put(stray, upkeep.masterKeyOf(stray));
+                masterKeys.put(stray.path(), upkeep.masterKeyOf(stray));
             } catch (IOException | RuntimeException e) {
                 LOG.debug("The key of {} is tried again", stray.path(), e);
             }
@@ -51,7 +52,7 @@ final class StrayKeys {
     }
 
     private void update(StrayDir stray, Predicate<UnifiedLog> isPlain) throws IOException {
-        String masterKey = masterKeys.getOrDefault(stray, "");
+        String masterKey = masterKeys.getOrDefault(stray.path(), "");
         if (masterKey.isEmpty()) {
             return;
         }
@@ -78,7 +79,7 @@ final class StrayKeys {
                 .filter(stray -> upkeep.keys().isMarked() && topics.test(stray.partition().topic()))
                 .map(stray -> new StrayKey()
                         .setPath(stray.path().toString())
-                        .setMasterKey(masterKeys.getOrDefault(stray, UNKNOWN)))
+                        .setMasterKey(masterKeys.getOrDefault(stray.path(), UNKNOWN)))
                 .filter(key -> !key.masterKey().isEmpty())
                 .toList();
     }

@@ -30,7 +30,7 @@ public final class RewrittenLogs implements AutoCloseable {
     public static final TopicPartition TP = new TopicPartition("orders", 0);
 
     public final Path root;
-    final FakeMasterKey master = new FakeMasterKey();
+    public final FakeMasterKey master = new FakeMasterKey();
     public final SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM);
     final Map<String, String> settings =
             new HashMap<>(Map.of("segment.bytes", "1000", "index.interval.bytes", "100", "retention.ms", "-1"));
