@@ -125,6 +125,9 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     void announceLogDirFailure(int brokerId);
 
+    /** Says why this broker cannot use its ZooKeeper, in whole sentences. Empty if it can. It does not block. */
+    Optional<String> connectionProblem();
+
     /** Adds a listener. It is called on the store's thread and must only enqueue. */
     void addSessionListener(SessionListener listener);
 

@@ -26,9 +26,9 @@ import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.failure.FailureDetector;
 import io.barnabas.coordination.failure.FailureMarks;
+import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
-import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
@@ -107,12 +107,12 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public String clusterId() {
-        return await(Futures.orElse(store.get(ClusterIdZNode.PATH), Code.NO_NODE, null)
-                .thenCompose(node -> node != null ? CompletableFuture.completedFuture(node) : createClusterId())
-                .thenApply(node -> ClusterIdZNode.decode(node.data())));
+        return await(ClusterRoot.clusterId(store)
+                .thenCompose(id -> id.isPresent() ? CompletableFuture.completedFuture(id) : createClusterId())
+                .thenApply(Optional::orElseThrow));
     }
 
-    private CompletableFuture<Node> createClusterId() {
+    private CompletableFuture<Optional<String>> createClusterId() {
         String clusterId = environment.uuids().get().toString();
         return Futures.createMissing(store, List.of(ClusterIdZNode.PARENT))
                 .thenCompose(nothing -> Futures.orElse(
@@ -120,7 +120,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                         Code.NODE_EXISTS,
                         List.of()))
                 // Another broker may have been faster. The stored value counts.
-                .thenCompose(done -> store.get(ClusterIdZNode.PATH));
+                .thenCompose(done -> ClusterRoot.clusterId(store));
     }
 
     @Override
@@ -300,6 +300,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
                         () -> announceLogDirFailure(brokerId, attempts - 1), ANNOUNCEMENT_PAUSE_S, TimeUnit.SECONDS);
             }
         });
+    }
+
+    @Override
+    public Optional<String> connectionProblem() {
+        return store.connectionProblem();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.memory;
 
+import io.barnabas.coordination.store.KnownData;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Watch;
@@ -48,7 +49,7 @@ public final class InMemoryMetadataServer {
     /** A watch of one session. */
     record Watcher(InMemoryMetadataStore session, Watch watch) {}
 
-    private record Znode(byte @Nullable [] data, Stat stat, int sequence) {}
+    private record Znode(byte @Nullable [] data, Stat stat, int sequence, long pzxid) {}
 
     /**
      * @param executor runs answers and watches, in order: one thread, or a simulation's event queue
@@ -63,7 +64,7 @@ public final class InMemoryMetadataServer {
         this.executor = executor;
         this.sessionTimeoutMs = sessionTimeoutMs;
         this.clockMs = clockMs;
-        tree.put("/", new Znode(new byte[0], new Stat(0, 0, 0, 0, 0), 0));
+        tree.put("/", new Znode(new byte[0], new Stat(0, 0, 0, 0, 0), 0, 0));
     }
 
     /** A client with a session of its own. */
@@ -113,6 +114,15 @@ public final class InMemoryMetadataServer {
 
     int sessionTimeoutMs() {
         return sessionTimeoutMs;
+    }
+
+    synchronized long zxid() {
+        return zxid;
+    }
+
+    synchronized Optional<KnownData.Found> find(String path) {
+        return Optional.ofNullable(tree.get(path))
+                .map(znode -> new KnownData.Found(new Node(znode.data, znode.stat), znode.pzxid));
     }
 
     synchronized long nextSessionId() {
@@ -206,7 +216,7 @@ public final class InMemoryMetadataServer {
             expect(znode, set.version(), set.path());
             Stat was = znode.stat;
             Stat stat = new Stat(was.czxid(), zxid, was.version() + 1, was.ephemeralOwner(), was.createdMs());
-            tree.put(set.path(), new Znode(set.data(), stat, znode.sequence));
+            tree.put(set.path(), new Znode(set.data(), stat, znode.sequence, znode.pzxid));
             dataChanges.add(set.path());
             return new WriteResult(set.path(), Optional.of(stat));
         }
@@ -216,6 +226,8 @@ public final class InMemoryMetadataServer {
                 throw new MetadataStoreException(Code.NOT_EMPTY, delete.path());
             }
             tree.remove(delete.path());
+            Znode parent = existing(parent(delete.path()));
+            tree.put(parent(delete.path()), new Znode(parent.data, parent.stat, parent.sequence, zxid));
             dataChanges.add(delete.path());
             childChanges.add(delete.path());
             childChanges.add(parent(delete.path()));
@@ -235,9 +247,9 @@ public final class InMemoryMetadataServer {
         if (tree.containsKey(path)) {
             throw new MetadataStoreException(Code.NODE_EXISTS, path);
         }
-        tree.put(parentPath, new Znode(parent.data, parent.stat, parent.sequence + 1));
+        tree.put(parentPath, new Znode(parent.data, parent.stat, parent.sequence + 1, zxid));
         Stat stat = new Stat(zxid, zxid, 0, create.ephemeral() ? sessionId : 0, clockMs.getAsLong());
-        tree.put(path, new Znode(create.data(), stat, 0));
+        tree.put(path, new Znode(create.data(), stat, 0, zxid));
         dataChanges.add(path);
         childChanges.add(parentPath);
         return new WriteResult(path, Optional.empty());

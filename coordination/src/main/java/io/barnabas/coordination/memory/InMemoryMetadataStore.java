@@ -1,5 +1,6 @@
 package io.barnabas.coordination.memory;
 
+import io.barnabas.coordination.store.KnownData;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
@@ -30,6 +31,9 @@ public final class InMemoryMetadataStore implements MetadataStore {
     private final Set<Operation<?>> inFlight = new LinkedHashSet<>();
     private final Queue<Runnable> unseen = new ArrayDeque<>();
     private final Queue<Object> undelivered = new ArrayDeque<>();
+    private final KnownData known = new KnownData();
+    private volatile long seenZxid;
+    private volatile Optional<String> refusal = Optional.empty();
     private long sessionId;
     /** Incremented with every lost connection. Replies of an older connection are dropped. */
     private int connection;
@@ -92,8 +96,18 @@ public final class InMemoryMetadataStore implements MetadataStore {
         return lost;
     }
 
-    /** The connection was restored before the session expired. */
-    public void reconnect() {
+    private boolean acceptsServer() {
+        refusal = KnownData.refusal(server.zxid(), seenZxid).or(() -> known.refusal(
+                        path -> CompletableFuture.completedFuture(server.find(path)))
+                .join());
+        return refusal.isEmpty();
+    }
+
+    /** The connection was restored before the session expired. Returns false if the client refuses the server. */
+    public boolean reconnect() {
+        if (!acceptsServer()) {
+            return false;
+        }
         List<Runnable> news;
         List<Operation<?>> ready;
         synchronized (this) {
@@ -104,6 +118,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
         tell(SessionStateListener::onReconnected);
         news.forEach(ways.toClient()::execute);
         ready.forEach(this::send);
+        return true;
     }
 
     /** The server gives the session up; the client learns of it and opens another. */
@@ -123,8 +138,11 @@ public final class InMemoryMetadataStore implements MetadataStore {
         server.endSession(this, sessionId());
     }
 
-    /** The client learns that its session has expired and opens another. */
-    public void learnOfExpiry() {
+    /** The client learns that its session has expired and opens another. Returns false if it refuses the server. */
+    public boolean learnOfExpiry() {
+        if (!acceptsServer()) {
+            return false;
+        }
         long newSessionId = server.nextSessionId();
         List<Operation<?>> ready;
         synchronized (this) {
@@ -135,6 +153,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
         tell(SessionStateListener::onLost);
         tell(listener -> listener.onNewSession(newSessionId));
         ready.forEach(this::send);
+        return true;
     }
 
     /** The next n writes are done, but their replies are lost. */
@@ -149,14 +168,19 @@ public final class InMemoryMetadataStore implements MetadataStore {
 
     @Override
     public CompletableFuture<Node> get(String path, @Nullable Watch watch) {
-        return read(path, () -> server.get(path, watcher(watch)));
+        return read(path, () -> server.get(path, watcher(watch)), node -> known.onSeen(path, node.stat()));
     }
 
     @Override
     public CompletableFuture<List<Optional<Node>>> getAll(List<String> paths) {
         return paths.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
-                : read(paths.get(0), () -> server.getAll(paths));
+                : read(paths.get(0), () -> server.getAll(paths), nodes -> {
+                    for (int i = 0; i < paths.size(); i++) {
+                        String path = paths.get(i);
+                        nodes.get(i).ifPresent(node -> known.onSeen(path, node.stat()));
+                    }
+                });
     }
 
     @Override
@@ -177,7 +201,10 @@ public final class InMemoryMetadataStore implements MetadataStore {
 
     @Override
     public CompletableFuture<Optional<Stat>> exists(String path, @Nullable Watch watch) {
-        return read(path, () -> server.exists(path, watcher(watch)));
+        return read(
+                path,
+                () -> server.exists(path, watcher(watch)),
+                found -> found.ifPresent(stat -> known.onSeen(path, stat)));
     }
 
     @Override
@@ -196,6 +223,16 @@ public final class InMemoryMetadataStore implements MetadataStore {
         Kind kind = ephemeral ? Kind.WRITE_OF_THE_SESSION : Kind.WRITE;
         start(new Operation<>(answer, () -> write(writes), writes.get(0).path(), kind));
         return answer;
+    }
+
+    @Override
+    public void anchor(String path, Node node) {
+        known.anchor(path, node);
+    }
+
+    @Override
+    public synchronized Optional<String> connectionProblem() {
+        return suspended ? refusal.or(() -> Optional.of("No connection to ZooKeeper.")) : Optional.empty();
     }
 
     @Override
@@ -297,7 +334,16 @@ public final class InMemoryMetadataStore implements MetadataStore {
         if (replyLost) {
             throw lost;
         }
+        results.forEach(result -> result.stat().ifPresent(stat -> known.onSeen(result.path(), stat)));
         return results;
+    }
+
+    private <T> CompletableFuture<T> read(String path, Supplier<T> read, Consumer<T> onRead) {
+        return read(path, () -> {
+            T value = read.get();
+            onRead.accept(value);
+            return value;
+        });
     }
 
     private <T> CompletableFuture<T> read(String path, Supplier<T> read) {
@@ -334,12 +380,13 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     private <T> void serve(Operation<T> operation, long ofSession, int ofConnection) {
-        // The server drops requests of an ended session without a response.
-        if (!server.isLive(ofSession)) {
+        // The server drops requests of an ended session without a response, and those from before it lost its data.
+        if (!server.isLive(ofSession) || server.zxid() < seenZxid) {
             return;
         }
         try {
             T value = operation.work().get();
+            seenZxid = server.zxid();
             ways.toClient().execute(() -> settle(operation, ofConnection, answer -> answer.complete(value)));
         } catch (MetadataStoreException e) {
             ways.toClient().execute(() -> settle(operation, ofConnection, answer -> answer.completeExceptionally(e)));

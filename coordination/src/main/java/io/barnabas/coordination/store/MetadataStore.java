@@ -157,6 +157,15 @@ public interface MetadataStore extends AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * Names the znode that identifies the data: by its content, or by its creation time if it has none. A server without
+     * it counts as unreachable, like one with older data: see {@link KnownData}.
+     */
+    void anchor(String path, Node node);
+
+    /** Says why there is no usable connection, in whole sentences. Empty if there is one. It does not block. */
+    Optional<String> connectionProblem();
+
     /** Id of the current session, 0 when there is none. */
     long sessionId();
 

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param reason one clause about each server that does not serve
  * @param advice a sentence for the operator, or null if the usual advice applies
  * @param role see {@link ZooKeeperRoles.Server#role}
+ * @param zxid the server's last transaction, or the largest number if it is unknown
  */
-record Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role) {
+record Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role, long zxid) {
     private static final int ANSWER_BYTES = 64;
     private static final int REST_BYTES = 1024;
     private static final Pattern MODE = Pattern.compile("\nMode: ([a-z-]+)");
+    private static final Pattern ZXID = Pattern.compile("\nZxid: 0x([0-9a-f]{1,16})\n");
 
     /** The patience for failures that waiting may fix. */
     static final int NO_LIMIT = Integer.MAX_VALUE;
@@ -29,6 +31,10 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
 
     Finding(boolean answers, int patienceMs, String reason, @Nullable String advice) {
         this(answers, patienceMs, reason, advice, "unreachable");
+    }
+
+    private Finding(boolean answers, int patienceMs, String reason, @Nullable String advice, String role) {
+        this(answers, patienceMs, reason, advice, role, Long.MAX_VALUE);
     }
 
     static Finding silent(String reason) {
@@ -57,7 +63,11 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
                             + " zookeeper.connect.");
         }
         if (answer.startsWith("Zookeeper version")) {
-            return new Finding(true, NO_LIMIT, "", null, readRole(socket, answer));
+            String all = answer + readRest(socket);
+            Matcher mode = MODE.matcher(all);
+            Matcher zxid = ZXID.matcher(all);
+            long last = zxid.find() ? Long.parseUnsignedLong(zxid.group(1), 16) : Long.MAX_VALUE;
+            return new Finding(true, NO_LIMIT, "", null, mode.find() ? mode.group(1) : "unknown", last);
         }
         if (answer.startsWith("srvr is not executed")) {
             return new Finding(true, NO_LIMIT, name + " answers, but does not allow the command srvr", null, "unknown");
@@ -69,14 +79,12 @@ record Finding(boolean answers, int patienceMs, String reason, @Nullable String 
         return new Finding(false, DOUBTFUL_MS, name + " answers, but it is not ZooKeeper", null);
     }
 
-    private static String readRole(Socket socket, String start) {
+    private static String readRest(Socket socket) {
         try {
-            Matcher mode = MODE.matcher(
-                    start + new String(socket.getInputStream().readNBytes(REST_BYTES), StandardCharsets.UTF_8));
-            return mode.find() ? mode.group(1) : "unknown";
+            return new String(socket.getInputStream().readNBytes(REST_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
             // The server has answered, so a session is still worth trying.
-            return "unknown";
+            return "";
         }
     }
 }

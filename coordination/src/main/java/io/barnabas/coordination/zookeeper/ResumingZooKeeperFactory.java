@@ -3,8 +3,13 @@ package io.barnabas.coordination.zookeeper;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.Testable;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -12,9 +17,12 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates ZooKeeper's clients for Curator, and passes the session from one client to the next. It is the only class that
@@ -23,12 +31,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Servers without a quorum expire no session. Curator and ZooKeeper's client give theirs up all the same after the
  * session timeout, and all brokers would lose their registrations together. So the next client resumes the session, until
  * a server refuses it.
+ *
+ * <p>The next client also gets the last zxid. A server with older data then closes the connection before it looks at
+ * the session, and the client tries the next server.
  */
 final class ResumingZooKeeperFactory implements ZookeeperFactory {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.zookeeper.ZooKeeperClient");
     private static final int PASSWORD_BYTES = 16;
 
-    /** A session that a client can resume. The id 0 stands for a new one. */
-    record Resumption(long id, byte[] password, int timeoutMs) {}
+    /**
+     * A session that a client can resume. The id 0 stands for a new one.
+     *
+     * @param zxid the last transaction that any client has seen, also in an earlier session
+     */
+    record Resumption(long id, byte[] password, int timeoutMs, long zxid) {}
 
     /** Creates a client, which connects in the background. */
     @FunctionalInterface
@@ -36,20 +52,51 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
         ZooKeeper connect(String servers, Watcher watcher, Resumption session) throws IOException;
     }
 
+    /** Holds a client back until it has its zxid, because ZooKeeper's constructor already starts to connect. */
+    private record HeldHosts(HostProvider hosts, CompletableFuture<Void> released) implements HostProvider {
+        @Override
+        public int size() {
+            return hosts.size();
+        }
+
+        @Override
+        public InetSocketAddress next(long spinDelayMs) {
+            released.join();
+            return hosts.next(spinDelayMs);
+        }
+
+        @Override
+        public void onConnected() {
+            hosts.onConnected();
+        }
+
+        @Override
+        public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
+            return hosts.updateServerList(servers, current);
+        }
+    }
+
     /** A client that notices when Curator gives it up. Curator's timer can hit a client that has only just replaced another. */
     private static final class Client extends ZooKeeper {
         private volatile boolean givenUp;
 
-        Client(String servers, Watcher watcher, Resumption session, ZKClientConfig settings) throws IOException {
-            super(
-                    servers,
-                    session.timeoutMs(),
-                    watcher,
-                    session.id(),
-                    session.password(),
-                    false,
-                    new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()),
-                    settings);
+        Client(String servers, Watcher watcher, Resumption session, HeldHosts hosts, ZKClientConfig settings)
+                throws IOException {
+            super(servers, session.timeoutMs(), watcher, session.id(), session.password(), false, hosts, settings);
+            try {
+                // ZooKeeper has no API for it.
+                Field lastZxid = ClientCnxn.class.getDeclaredField("lastZxid");
+                lastZxid.setAccessible(true);
+                lastZxid.setLong(cnxn, session.zxid());
+            } catch (ReflectiveOperationException e) {
+                LOG.warn("This ZooKeeper client takes no zxid. Only znodes will show that a server has older data", e);
+            } finally {
+                hosts.released().complete(null);
+            }
+        }
+
+        long lastZxid() {
+            return cnxn.getLastZxid();
         }
 
         /** Curator calls this only to inject an expiry. After a call of ours, a refused session is merely tried once more. */
@@ -77,11 +124,14 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     /** @param timeoutMs the session timeout to ask for */
     ResumingZooKeeperFactory(Connector connector, int timeoutMs) {
         this.connector = connector;
-        this.session = none(timeoutMs);
+        this.session = none(timeoutMs, 0);
     }
 
     static Connector connector(ZKClientConfig settings) {
-        return (servers, watcher, session) -> new Client(servers, watcher, session, settings);
+        return (servers, watcher, session) -> {
+            HostProvider hosts = new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses());
+            return new Client(servers, watcher, session, new HeldHosts(hosts, new CompletableFuture<>()), settings);
+        };
     }
 
     /** Sets the listener that runs before Curator learns that the connection cannot be used any more. */
@@ -89,8 +139,8 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
         disconnectListener = listener;
     }
 
-    private static Resumption none(int timeoutMs) {
-        return new Resumption(0, new byte[PASSWORD_BYTES], timeoutMs);
+    private static Resumption none(int timeoutMs, long zxid) {
+        return new Resumption(0, new byte[PASSWORD_BYTES], timeoutMs, zxid);
     }
 
     @Override
@@ -148,13 +198,25 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     /** Keeps the session of the connected client for the next ones. */
     synchronized void remember() {
         ZooKeeper current = requireNonNull(client);
-        session = new Resumption(current.getSessionId(), current.getSessionPasswd(), current.getSessionTimeout());
+        session = new Resumption(
+                current.getSessionId(), current.getSessionPasswd(), current.getSessionTimeout(), session.zxid());
         resumingSinceNs = null;
+    }
+
+    /** Keeps the client's zxid for the next ones. It must come from a server that was accepted. */
+    synchronized void rememberZxid() {
+        if (client instanceof Client own && own.lastZxid() > session.zxid()) {
+            session = new Resumption(session.id(), session.password(), session.timeoutMs(), own.lastZxid());
+        }
+    }
+
+    long zxid() {
+        return session.zxid();
     }
 
     /** Makes the next client open a new session. */
     synchronized void forget() {
-        session = none(session.timeoutMs());
+        session = none(session.timeoutMs(), session.zxid());
     }
 
     /** The id of the remembered session, 0 when there is none. */
@@ -174,6 +236,11 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     /** Makes the client connect and log in again. To close the client would end the session. */
     void closeSocket() throws IOException {
         requireNonNull(client).getTestable().closeSocket();
+    }
+
+    /** Makes Curator replace the client, which may have a foreign zxid. The remembered session stays. */
+    void giveUp() {
+        requireNonNull(client).getTestable().injectSessionExpiration();
     }
 
     /** Creates no more clients. Curator closes the last one. */

@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.MetadataStoreException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,20 +49,33 @@ public final class ZooKeeperConnector {
      * @throws CoordinationException when there is no session; its message names the cause and the fix
      */
     public static ZooKeeperMetadataStore connect(ZooKeeperConfig config) {
-        return connect(config, new Metrics());
+        return new ZooKeeperConnector(config, new Metrics()).connect(store -> {});
     }
 
-    /** As {@link #connect(ZooKeeperConfig)}, with the values of the session in these metrics. */
-    public static ZooKeeperMetadataStore connect(ZooKeeperConfig config, Metrics metrics) {
-        return new ZooKeeperConnector(config, metrics).connect();
+    /**
+     * As {@link #connect(ZooKeeperConfig)}, for a broker. It writes nothing to a ZooKeeper that the broker must not use.
+     *
+     * @param metrics gets the values of the session
+     * @param checkClusterId gets the stored cluster id, and throws if the broker must not start
+     */
+    public static ZooKeeperMetadataStore connectBroker(
+            ZooKeeperConfig config, Metrics metrics, Consumer<Optional<String>> checkClusterId) {
+        return new ZooKeeperConnector(config, metrics)
+                .connect(store -> checkClusterId.accept(store.await(ClusterRoot.inspect(store))));
     }
 
-    private ZooKeeperMetadataStore connect() {
+    private ZooKeeperMetadataStore connect(Consumer<ZooKeeperMetadataStore> beforeWriting) {
         LOG.info("[ZooKeeperClient Kafka server] Initializing a new session to {}.", config.connect());
         ClientSettings settings = ClientSettings.of(config);
         throwIfAnonymous(config, settings);
         awaitServer(settings);
         ZooKeeperMetadataStore store = open(settings, USUAL_ADVICE);
+        try {
+            beforeWriting.accept(store);
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
         try {
             store.createChroot();
         } catch (CoordinationException e) {
@@ -104,6 +120,7 @@ public final class ZooKeeperConnector {
                 new ZnodeAcls(config),
                 settings.login(),
                 new SessionMetrics(metrics));
+        session.setProbe(zxid -> OutageProbe.explain(config, zxid));
         try {
             awaitConnected(session, advice);
         } catch (RuntimeException e) {

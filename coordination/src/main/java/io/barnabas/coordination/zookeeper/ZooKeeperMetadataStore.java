@@ -77,7 +77,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         .usingWatcher(watcher(path, watch))
                         .inBackground(callback)
                         .forPath(absolute(path)),
-                event -> new Node(checked(event, path).getData(), stat(event.getStat())));
+                event -> new Node(checked(event, path).getData(), seen(path, event.getStat())));
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         List<Optional<Node>> nodes = new ArrayList<>(results.size());
         for (OpResult result : results) {
             if (result instanceof OpResult.GetDataResult found) {
-                nodes.add(Optional.of(new Node(found.getData(), stat(found.getStat()))));
+                nodes.add(Optional.of(new Node(found.getData(), seen(paths.get(nodes.size()), found.getStat()))));
             } else if (((OpResult.ErrorResult) result).getErr() == Code.NONODE.intValue()) {
                 nodes.add(Optional.empty());
             } else {
@@ -215,7 +215,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         .forPath(absolute(path)),
                 event -> event.getResultCode() == Code.NONODE.intValue()
                         ? Optional.empty()
-                        : Optional.of(stat(checked(event, path).getStat())));
+                        : Optional.of(seen(path, checked(event, path).getStat())));
     }
 
     @Override
@@ -268,6 +268,16 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                         .inBackground(callback)
                         .forPath(absolute(path)),
                 event -> checked(event, path));
+    }
+
+    @Override
+    public void anchor(String path, Node node) {
+        session.known().anchor(absolute(path), node);
+    }
+
+    @Override
+    public Optional<String> connectionProblem() {
+        return session.problem();
     }
 
     @Override
@@ -369,9 +379,9 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         List<WriteResult> done = new ArrayList<>(writes.size());
         for (CuratorTransactionResult result : results) {
             String path = result.getResultPath() == null ? result.getForPath() : result.getResultPath();
+            String relative = path.substring(chroot.length());
             done.add(new WriteResult(
-                    path.substring(chroot.length()),
-                    Optional.ofNullable(result.getResultStat()).map(ZooKeeperMetadataStore::stat)));
+                    relative, Optional.ofNullable(result.getResultStat()).map(stat -> seen(relative, stat))));
         }
         return done;
     }
@@ -384,8 +394,10 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
         return event;
     }
 
-    private static Stat stat(org.apache.zookeeper.data.Stat stat) {
-        return new Stat(stat.getCzxid(), stat.getMzxid(), stat.getVersion(), stat.getEphemeralOwner(), stat.getCtime());
+    private Stat seen(String path, org.apache.zookeeper.data.Stat found) {
+        Stat stat = ZooKeeperSession.stat(found);
+        session.known().onSeen(absolute(path), stat);
+        return stat;
     }
 
     private MetadataStoreException failure(int rc, String path) {

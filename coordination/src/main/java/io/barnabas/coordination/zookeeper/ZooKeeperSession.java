@@ -1,16 +1,22 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.Failures;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.KnownData;
+import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
+import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
@@ -38,6 +44,9 @@ import org.slf4j.LoggerFactory;
  * after the login. A refused login is repeated. If it is refused for longer than the session timeout, the session is
  * given up, so that another broker can become the controller.
  *
+ * <p>A connection is used only after {@link KnownData} has accepted its server. Until then no request is sent, and the
+ * listeners are not told of it.
+ *
  * <p>Requests wait here and not in Curator, whose queue has no limit, does not wait for the login, and would send an
  * ephemeral znode to a later session.
  */
@@ -48,6 +57,9 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private static final int CLOSE_WAIT_MS = 1_000;
     private static final int RETRY_MS = 1_000;
+    private static final int PROBE_PAUSE_MS = 2_000;
+
+    private static final String NO_CONNECTION = "No connection to ZooKeeper.";
 
     /** What happens to a request without a connection. */
     enum Delivery {
@@ -93,6 +105,7 @@ final class ZooKeeperSession implements AutoCloseable {
     private final ResumingZooKeeperFactory clients;
     private final CuratorFramework curator;
     private final boolean login;
+    private final KnownData known = new KnownData();
     private final SessionMetrics metrics;
     private final List<SessionStateListener> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> firstConnected = new CompletableFuture<>();
@@ -103,9 +116,19 @@ final class ZooKeeperSession implements AutoCloseable {
     /** Whether operations are started. It ends before Curator learns of a lost connection. */
     private boolean sending;
     /** The state that the listeners know. */
-    private boolean connected;
+    private volatile boolean connected;
     /** Counts connections, so that a failure of an earlier connection can be recognised. */
     private int connections;
+
+    /** Counts the ends of connections, including those that were never used. */
+    private int disconnects;
+    /** Whether the listeners know that the last session has ended. */
+    private boolean lossTold;
+
+    private volatile LongFunction<Optional<String>> probe = zxid -> Optional.empty();
+    private boolean probing;
+    /** The last known reason why there is no connection. */
+    private volatile String problem = NO_CONNECTION;
 
     private boolean closed;
     /** The monotonic time since which all logins have failed. */
@@ -121,7 +144,10 @@ final class ZooKeeperSession implements AutoCloseable {
         this.login = login;
         this.metrics = metrics;
         clients.setDisconnectListener(this::stopSending);
-        metrics.showState(() -> clients.state().toString());
+        metrics.showState(() -> {
+            var state = clients.state();
+            return state.isConnected() && !connected ? "CONNECTING" : state.toString();
+        });
         curator = CuratorFrameworkFactory.builder()
                 .connectString(servers)
                 .zookeeperFactory(clients)
@@ -158,6 +184,19 @@ final class ZooKeeperSession implements AutoCloseable {
     /** The timeout to which the servers agreed, in milliseconds. */
     int timeoutMs() {
         return clients.timeoutMs();
+    }
+
+    KnownData known() {
+        return known;
+    }
+
+    /** @param newProbe gets the last zxid, and finds out why there is no connection. It may block */
+    void setProbe(LongFunction<Optional<String>> newProbe) {
+        probe = newProbe;
+    }
+
+    Optional<String> problem() {
+        return connected ? Optional.empty() : Optional.of(problem);
     }
 
     void addListener(SessionStateListener listener) {
@@ -216,14 +255,21 @@ final class ZooKeeperSession implements AutoCloseable {
     }
 
     private synchronized void stopSending() {
+        if (sending) {
+            clients.rememberZxid();
+        }
+        disconnects++;
         sending = false;
     }
 
-    private <T> void onReply(Request<T> request, int connection, int code, Supplier<T> result) {
-        boolean lost = code == Code.CONNECTIONLOSS.intValue()
+    private static boolean isLost(int code) {
+        return code == Code.CONNECTIONLOSS.intValue()
                 || code == Code.SESSIONEXPIRED.intValue()
                 || code == Code.AUTHFAILED.intValue();
-        if (lost && request.delivery() == Delivery.REPEATED) {
+    }
+
+    private <T> void onReply(Request<T> request, int connection, int code, Supplier<T> result) {
+        if (isLost(code) && request.delivery() == Delivery.REPEATED) {
             sendOrWait(request, connection);
             return;
         }
@@ -281,14 +327,110 @@ final class ZooKeeperSession implements AutoCloseable {
         switch (state) {
             case SyncConnected -> {
                 if (!login) {
-                    onConnected();
+                    checkServer();
                 }
             }
-            case SaslAuthenticated -> onConnected();
+            case SaslAuthenticated -> checkServer();
             case Disconnected -> onDisconnected();
             case Expired -> onExpired();
             case AuthFailed -> onAuthFailed();
             default -> LOG.debug("Ignoring the session state {}", state);
+        }
+    }
+
+    private void checkServer() {
+        int before = disconnects();
+        known.refusal(this::readUnchecked).whenComplete((refusal, thrown) -> {
+            if (thrown == null && refusal.isEmpty()) {
+                unlessDisconnected(before, this::onConnected).run();
+                return;
+            }
+            if (thrown == null) {
+                explain(refusal.get());
+            } else if (!MetadataStoreException.codeOf(thrown).isAmbiguous()) {
+                explain(Futures.cause(thrown).getMessage() + ".");
+            }
+            CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
+                    .execute(unlessDisconnected(before, clients::giveUp));
+        });
+    }
+
+    private synchronized int disconnects() {
+        return disconnects;
+    }
+
+    private Runnable unlessDisconnected(int before, Runnable task) {
+        return clients.forPresentClient(() -> {
+            if (disconnects() == before) {
+                task.run();
+            }
+        });
+    }
+
+    private CompletableFuture<Optional<KnownData.Found>> readUnchecked(String path) {
+        CompletableFuture<Optional<KnownData.Found>> answer = new CompletableFuture<>();
+        BackgroundCallback callback = (client, event) -> {
+            int code = event.getResultCode();
+            if (code == Code.OK.intValue()) {
+                Node node = new Node(event.getData(), stat(event.getStat()));
+                answer.complete(
+                        Optional.of(new KnownData.Found(node, event.getStat().getPzxid())));
+            } else if (code == Code.NONODE.intValue()) {
+                answer.complete(Optional.empty());
+            } else {
+                var ours = code == Code.NOAUTH.intValue()
+                        ? MetadataStoreException.Code.NO_AUTH
+                        : MetadataStoreException.Code.OTHER;
+                answer.completeExceptionally(new MetadataStoreException(
+                        isLost(code) ? MetadataStoreException.Code.CONNECTION_LOSS : ours,
+                        path,
+                        "ZooKeeper answered " + Code.get(code) + " for " + path));
+            }
+        };
+        try {
+            curator.getData().inBackground(callback).forPath(path);
+        } catch (Exception e) {
+            answer.completeExceptionally(e);
+        }
+        return answer;
+    }
+
+    static Stat stat(org.apache.zookeeper.data.Stat stat) {
+        return new Stat(stat.getCzxid(), stat.getMzxid(), stat.getVersion(), stat.getEphemeralOwner(), stat.getCtime());
+    }
+
+    /** Logs each new reason once. */
+    private synchronized void explain(String reason) {
+        if (!connected && !closed && !reason.equals(problem)) {
+            problem = reason;
+            LOG.warn("[ZooKeeperClient Kafka server] Going on without ZooKeeper. {}", reason);
+        }
+    }
+
+    /** Probes the servers from time to time until there is a connection. The caller holds the lock. */
+    private void probeLater(Optional<String> last) {
+        probing = true;
+        CompletableFuture.delayedExecutor(PROBE_PAUSE_MS, TimeUnit.MILLISECONDS, task -> {
+                    Thread thread = new Thread(task, "zookeeper-outage");
+                    thread.setDaemon(true);
+                    thread.start();
+                })
+                .execute(() -> onProbed(last, isWaiting() ? probe.apply(clients.zxid()) : Optional.empty()));
+    }
+
+    private synchronized boolean isWaiting() {
+        return !connected && !closed;
+    }
+
+    private synchronized void onProbed(Optional<String> last, Optional<String> found) {
+        if (found.isPresent()) {
+            explain(found.get());
+        } else if (last.equals(Optional.of(problem))) {
+            problem = NO_CONNECTION;
+        }
+        probing = false;
+        if (isWaiting()) {
+            probeLater(found);
         }
     }
 
@@ -300,6 +442,8 @@ final class ZooKeeperSession implements AutoCloseable {
             previousId = id();
             clients.remember();
             refusedSinceNs = null;
+            lossTold = false;
+            problem = NO_CONNECTION;
             connections++;
             connected = !closed;
             sending = connected;
@@ -324,6 +468,9 @@ final class ZooKeeperSession implements AutoCloseable {
                 return;
             }
             connected = false;
+            if (!probing) {
+                probeLater(Optional.empty());
+            }
         }
         LOG.warn("[ZooKeeperClient Kafka server] Connection to ZooKeeper lost; waiting for it to come back.");
         listeners.forEach(SessionStateListener::onSuspended);
@@ -340,6 +487,10 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private void onLost(String reason) {
         synchronized (this) {
+            if (lossTold) {
+                return;
+            }
+            lossTold = true;
             connected = false;
             orphanedWatches.clear();
         }
@@ -357,6 +508,7 @@ final class ZooKeeperSession implements AutoCloseable {
             return;
         }
         onDisconnected();
+        problem = "The login at ZooKeeper fails. Check the section Client of the JAAS file.";
         LOG.error(
                 "[ZooKeeperClient Kafka server] The login {}. Trying again in {} ms.",
                 refused ? "was refused" : "failed before ZooKeeper was asked",

@@ -15,6 +15,7 @@ import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.znode.AclZNode;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.coordination.zookeeper.ZooKeeperConnector;
 import io.barnabas.server.config.AuthorizerConfig;
@@ -66,6 +67,12 @@ final class BrokerAuthorizer implements AutoCloseable {
         BrokerAuthorizer started = new BrokerAuthorizer(new AclAuthorizer(settings, acls, log), log, ownStore);
         try {
             load(acls, separate.orElseGet(config::zooKeeper));
+            if (ownStore != null) {
+                // This ZooKeeper has no cluster id by which to recognise it.
+                String folder = AclZNode.folders().get(0);
+                int limitMs = separate.get().connectionTimeoutMs();
+                ownStore.anchor(folder, BrokerCoordination.await(folder, ownStore.get(folder), limitMs));
+            }
         } catch (StartupException e) {
             started.close();
             throw e;

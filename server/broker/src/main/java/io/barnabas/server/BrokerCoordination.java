@@ -39,14 +39,17 @@ final class BrokerCoordination {
      * @param metrics gets the values of the session and of the controller
      * @throws io.barnabas.coordination.CoordinationException if it fails; the message says what to check
      */
-    static ClusterCoordination connect(KafkaConfig config, Metrics metrics) {
+    static ClusterCoordination connect(KafkaConfig config, BrokerIdentity identity, Metrics metrics) {
         ZooKeeperConfig zooKeeper = config.zooKeeper();
         LOG.info("Connecting to zookeeper on {}", zooKeeper.connect());
         CoordinationEnvironment environment = SystemEnvironment.create(
                 new FileRegistrationMemory(config.logDirs().get(0)), metrics);
         TopicDefaults topics = config.topicDefaults();
         return new StoreClusterCoordination(
-                ZooKeeperConnector.connect(zooKeeper, metrics),
+                ZooKeeperConnector.connectBroker(
+                        zooKeeper,
+                        metrics,
+                        id -> id.ifPresentOrElse(identity::throwIfOtherCluster, identity::throwIfInAnyCluster)),
                 environment,
                 new TopicAdminConfig(
                         topics.numPartitions(),

@@ -19,6 +19,9 @@ import java.util.function.IntSupplier;
  */
 public final class BrokerIdentity {
     private static final int GENERATED = -1;
+    private static final String CURE = "Check the servers and the chroot in zookeeper.connect, and that the volume with"
+            + " ZooKeeper's dataDir is mounted. If ZooKeeper's data is lost, restore its backup. To begin again without"
+            + " the data, set log.dirs to an empty directory.";
 
     private final Map<Path, Optional<MetaProperties>> remembered = new HashMap<>();
     private final Map<Path, IOException> unreadable = new HashMap<>();
@@ -52,9 +55,22 @@ public final class BrokerIdentity {
                                 "Invalid cluster.id in: " + dir.resolve(BrokerMetadataCheckpoint.NAME)
                                         + ". Expected " + clusterId + ", but read " + found
                                         + ". The directory holds another cluster's "
-                                        + "data: check zookeeper.connect (was ZooKeeper's dataDir lost or changed?), or set log.dirs to "
-                                        + "an empty directory.");
+                                        + "data. " + CURE);
                     }
+                }));
+    }
+
+    /**
+     * Keeps a broker with data from founding a new cluster in a ZooKeeper without a cluster id.
+     *
+     * @throws StartupException when a directory belongs to a cluster
+     */
+    void throwIfInAnyCluster() {
+        remembered.forEach(
+                (dir, meta) -> meta.flatMap(MetaProperties::clusterId).ifPresent(found -> {
+                    throw new StartupException("Invalid cluster.id in: " + dir.resolve(BrokerMetadataCheckpoint.NAME)
+                            + ". The directory holds data of the cluster " + found
+                            + ", but ZooKeeper has no cluster id. " + CURE);
                 }));
     }
 

@@ -135,7 +135,7 @@ public final class KafkaServer {
         LOG.info("starting");
         try {
             BrokerIdentity identity = BrokerIdentity.remembered(config.logDirs());
-            coordination = BrokerCoordination.connect(config, monitoring.metrics());
+            coordination = BrokerCoordination.connect(config, identity, monitoring.metrics());
             String clusterId = coordination.clusterId();
             LOG.info("Cluster ID = {}", clusterId);
             identity.throwIfOtherCluster(clusterId);

@@ -109,6 +109,16 @@ record BrokenStore(
     }
 
     @Override
+    public void anchor(String path, Node node) {
+        store.anchor(path, node);
+    }
+
+    @Override
+    public Optional<String> connectionProblem() {
+        return store.connectionProblem();
+    }
+
+    @Override
     public int sessionTimeoutMs() {
         return store.sessionTimeoutMs();
     }
