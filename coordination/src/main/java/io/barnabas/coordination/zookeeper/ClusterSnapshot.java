@@ -5,16 +5,28 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.broker.StoreConfigStore;
+import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import io.barnabas.coordination.znode.BalancerZNode;
+import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
+import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.ErasureZNode;
+import io.barnabas.coordination.znode.ExtraTopicConfigZNode;
+import io.barnabas.coordination.znode.FailureDetectionZNode;
 import io.barnabas.coordination.znode.MigrationZNode;
+import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
+import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -26,6 +38,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The state of a cluster, read with a broker's connection settings and without writing a znode. It is not atomic.
@@ -43,16 +56,30 @@ public record ClusterSnapshot(
         List<Partition> partitions,
         Map<ConfigEntity, Map<String, String>> configs) {
 
+    private static final List<String> OUR_FOLDERS = Stream.of(
+                    ConfigChangeZNode.OUR_FOLDERS,
+                    List.of(BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, EligibleReplicasZNode.PARENT),
+                    EligibleReplicasZNode.BUCKETS,
+                    FailureDetectionZNode.FOLDERS,
+                    StandbyZNode.FOLDERS,
+                    BalancerZNode.FOLDERS,
+                    ErasureZNode.FOLDERS,
+                    ExtraTopicConfigZNode.FOLDERS)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+
     /** @param isr the in-sync replicas; none if the controller has not started the partition yet */
     public record Partition(TopicPartition name, ReplicaAssignment assignment, List<Integer> isr) {}
 
-    /** @throws CoordinationException if ZooKeeper cannot be read or has no cluster; the message says what to check */
+    /** @throws CoordinationException if a broker could not use ZooKeeper, or it has no cluster; the message says why */
     public static ClusterSnapshot read(ZooKeeperConfig config) {
         ZooKeeperConnector.throwIfAnonymous(config, ClientSettings.of(config));
         try (ZooKeeperMetadataStore store = ZooKeeperConnector.connectOnce(config)) {
-            byte[] id = data(store, ClusterIdZNode.PATH)
+            String id = store.await(ClusterRoot.inspect(store))
                     .orElseThrow(() -> new CoordinationException("ZooKeeper at " + config.connect()
                             + " has no Kafka cluster. Check the servers and the path in zookeeper.connect."));
+            throwIfNotWritable(store, config);
             ClusterView view = store.await(ClusterView.read(store));
             List<Partition> partitions = new ArrayList<>();
             for (String topic : new TreeSet<>(view.topics())) {
@@ -65,7 +92,7 @@ public record ClusterSnapshot(
             configs.putAll(store.await(configStore.readAll(ConfigEntity.TOPICS)));
             configs.putAll(store.await(configStore.readAll("brokers")));
             return new ClusterSnapshot(
-                    ClusterIdZNode.decode(id),
+                    id,
                     view.liveBrokers(),
                     data(store, ControllerZNode.PATH).map(ControllerZNode::decode),
                     data(store, MigrationZNode.PATH)
@@ -77,6 +104,27 @@ public record ClusterSnapshot(
         } catch (MetadataStoreException | IllegalArgumentException e) {
             throw new CoordinationException(
                     "ZooKeeper at " + config.connect() + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Tries the writes of a broker and a controller in the folders that Apache's brokers do not use. */
+    private static void throwIfNotWritable(ZooKeeperMetadataStore store, ZooKeeperConfig config) {
+        List<Write> writes = new ArrayList<>();
+        writes.add(
+                store.await(store.exists("/barnabas", null)).isEmpty()
+                        ? Write.create("/barnabas", null)
+                        : Write.setData("/barnabas/controller_epoch", null, MetadataStore.ANY_VERSION));
+        OUR_FOLDERS.forEach(folder -> writes.add(Write.create(folder + "/preflight", null)));
+        for (Write write : writes) {
+            // The check always fails, so nothing is written. ZooKeeper reports the first failure of a transaction.
+            Write check = Write.check(ClusterIdZNode.PATH, Integer.MAX_VALUE);
+            Throwable thrown = store.await(store.multi(List.of(write, check))
+                    .handle((results, failure) -> Futures.cause(failure)));
+            if (MetadataStoreException.codeOf(thrown) == Code.NO_AUTH) {
+                throw new CoordinationException("A broker keeps its own znodes below /barnabas, but ZooKeeper at "
+                        + config.connect() + " does not let it write there: " + thrown.getMessage()
+                        + ". Check the ACL of that folder, zookeeper.set.acl and the broker's ZooKeeper credentials.");
+            }
         }
     }
 

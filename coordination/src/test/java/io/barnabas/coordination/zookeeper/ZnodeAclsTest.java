@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +102,30 @@ class ZnodeAclsTest {
         Map<String, String> expected = new TreeMap<>(recorded);
         expected.put("/", SECURE);
         assertEquals(expected, acls("/recorded"));
+    }
+
+    @Test
+    void shouldFailThePreflightIfOurFolderCannotBeWritten() throws Exception {
+        // Given
+        ZooKeeperConfig config = config("/preflight", false);
+        try (ClusterCoordination cluster = new StoreClusterCoordination(
+                        ZooKeeperConnector.connect(config),
+                        SystemEnvironment.create(RegistrationMemory.none(), new Metrics()),
+                        new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                CuratorFramework other = Acls.connect(config)) {
+            String clusterId = cluster.clusterId();
+            Map<String, String> before = acls("/preflight");
+            assertEquals(clusterId, ClusterSnapshot.read(config).clusterId());
+            assertEquals(before, acls("/preflight"));
+
+            // When
+            other.setACL().withACL(Ids.READ_ACL_UNSAFE).forPath("/barnabas");
+
+            // Then
+            String message = assertThrows(CoordinationException.class, () -> ClusterSnapshot.read(config))
+                    .getMessage();
+            assertTrue(message.contains("does not let it write there"), message);
+        }
     }
 
     @Test

@@ -78,7 +78,7 @@ final class Preflight {
         check(
                 "zookeeper",
                 config != null,
-                "can be read with these settings",
+                "can be read and written with these settings",
                 found -> cluster = ClusterSnapshot.read(config.zooKeeper()));
         check("identity", config != null, "meta.properties fits the settings", this::identity);
         boolean known = cluster != null && brokerId != null;
