@@ -29,7 +29,7 @@ final class StartZNodes {
     static CompletableFuture<List<Write>> writes(MetadataStore store, int brokerId, BrokerStart start, boolean first) {
         String path = BrokerProfileZNode.path(brokerId);
         return Futures.optional(store.get(path))
-                .thenCombine(store.children(UncleanStartZNode.PARENT), (last, marks) -> {
+                .thenCombine(deletableMarks(store, brokerId), (last, marks) -> {
                     List<Write> writes = new ArrayList<>(first ? mark(brokerId, start, last, marks) : List.of());
                     byte[] data = BrokerProfileZNode.encode(start);
                     writes.add(last.map(node ->
@@ -37,6 +37,18 @@ final class StartZNodes {
                             .orElseGet(() -> Write.create(path, data)));
                     return writes;
                 });
+    }
+
+    /** The paths of the broker's marks. One with a foreign child stays, because it would fail the registration. */
+    private static CompletableFuture<List<String>> deletableMarks(MetadataStore store, int brokerId) {
+        return store.children(UncleanStartZNode.PARENT)
+                .thenCompose(names -> Futures.values(names.stream()
+                        .filter(name -> UncleanStartZNode.brokerId(name).equals(OptionalInt.of(brokerId)))
+                        .map(UncleanStartZNode::path)
+                        .map(path -> Futures.optional(store.children(path))
+                                .thenApply(children -> children.filter(List::isEmpty).map(none -> path)))
+                        .toList()))
+                .thenApply(paths -> paths.stream().flatMap(Optional::stream).toList());
     }
 
     /** The writes that mark the start as unclean; none if it is clean. */
@@ -59,9 +71,7 @@ final class StartZNodes {
         List<Write> writes = new ArrayList<>();
         if (!suspect.isEmpty()) {
             // Apache's controller deletes no marks. One for all replicas replaces the earlier ones.
-            marks.stream()
-                    .filter(name -> UncleanStartZNode.brokerId(name).equals(OptionalInt.of(brokerId)))
-                    .forEach(name -> writes.add(Write.delete(UncleanStartZNode.path(name), MetadataStore.ANY_VERSION)));
+            marks.forEach(path -> writes.add(Write.delete(path, MetadataStore.ANY_VERSION)));
             int lastMinIsr = lastProfile
                     .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.minIsr(brokerId, node.data())))
                     .orElse(start.minIsr());

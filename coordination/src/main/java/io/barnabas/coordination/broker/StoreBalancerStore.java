@@ -12,6 +12,7 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -53,7 +54,9 @@ final class StoreBalancerStore implements BalancerStore {
     }
 
     private CompletableFuture<Election> challenge(Node leader, Optional<Node> state, @Nullable Term current) {
-        int holder = BalancerZNode.decodeLeader(leader.data());
+        // Foreign data names no registered broker, so it is replaced.
+        int holder =
+                Unreadable.skip(() -> BalancerZNode.decodeLeader(leader.data())).orElse(-1);
         long session = leader.stat().ephemeralOwner();
         List<Write> removal =
                 List.of(Write.delete(BalancerZNode.LEADER, leader.stat().version()));

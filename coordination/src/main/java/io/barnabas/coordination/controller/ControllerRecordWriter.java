@@ -100,7 +100,7 @@ final class ControllerRecordWriter {
 
         @Override
         public void on(ControllerRecord.TopicDeletionRefused record) {
-            delete(List.of(DeleteTopicsZNode.path(record.topic())));
+            others.add(() -> fenced.deleteTree(DeleteTopicsZNode.path(record.topic())));
         }
 
         @Override
@@ -133,7 +133,7 @@ final class ControllerRecordWriter {
             writes.add(createPartitions(created));
             Futures.chunks(changes, RECORDS_PER_MULTI)
                     .forEach(chunk -> writes.add(
-                            fenced.multi(chunk.stream().flatMap(List::stream).toList())));
+                            writeStates(chunk.stream().flatMap(List::stream).toList())));
             return Futures.all(writes);
         }
     }
@@ -173,6 +173,29 @@ final class ControllerRecordWriter {
         byte[] data = EligibleReplicasZNode.encode(eligible);
         return List.of(
                 state, tracked ? Write.setData(path, data, MetadataStore.ANY_VERSION) : Write.create(path, data));
+    }
+
+    /**
+     * A znode of eligible replicas that cannot be deleted must not hold up the state. It is invalid as soon as the state
+     * is written without it, and is overwritten when it is needed again. Each further attempt has one obstacle less.
+     */
+    private CompletableFuture<Void> writeStates(List<Write> writes) {
+        return fenced.multi(writes).exceptionallyCompose(thrown -> {
+            List<Write> next = new ArrayList<>(writes);
+            if (Futures.cause(thrown) instanceof MetadataStoreException failure) {
+                String path = failure.path();
+                if (failure.code() == Code.NODE_EXISTS) {
+                    next.replaceAll(write -> write instanceof Write.Create create
+                                    && create.path().equals(path)
+                            ? Write.setData(path, create.data(), MetadataStore.ANY_VERSION)
+                            : write);
+                } else if (failure.code() == Code.NOT_EMPTY) {
+                    FencedStore.warnOfLeftover(failure);
+                    next.remove(Write.delete(path, MetadataStore.ANY_VERSION));
+                }
+            }
+            return next.equals(writes) ? CompletableFuture.failedFuture(thrown) : writeStates(next);
+        });
     }
 
     private CompletableFuture<Void> createPartitions(List<ControllerRecord.PartitionCreated> created) {
@@ -221,20 +244,25 @@ final class ControllerRecordWriter {
                     for (List<String> chunk : Futures.chunks(names, RECORDS_PER_MULTI)) {
                         List<String> paths = new ArrayList<>();
                         for (String name : chunk) {
-                            TopicPartition partition = new TopicPartition(topic, Integer.parseInt(name));
-                            paths.add(TopicPartitionZNode.statePath(partition));
-                            paths.add(TopicPartitionZNode.partitionPath(partition));
+                            String partition = TopicPartitionZNode.partitionsPath(topic) + "/" + name;
+                            paths.addAll(List.of(partition + "/state", partition));
                         }
-                        deletes.add(fenced.deleteLeniently(paths));
+                        deletes.add(fenced.delete(paths));
                     }
                     deletes.add(removeExtraConfigs(topic));
                     // The deletion mark is removed last, so that an interrupted deletion is resumed.
-                    deletes.add(fenced.deleteLeniently(List.of(
-                            TopicPartitionZNode.partitionsPath(topic),
-                            TopicZNode.path(topic),
-                            ConfigZNode.path(ConfigEntity.topic(topic)),
-                            DeleteTopicsZNode.path(topic))));
-                    return Futures.all(deletes);
+                    String config = ConfigZNode.path(ConfigEntity.topic(topic));
+                    String mark = DeleteTopicsZNode.path(topic);
+                    CompletableFuture<Void> last = fenced.delete(
+                            List.of(TopicPartitionZNode.partitionsPath(topic), TopicZNode.path(topic), config, mark));
+                    deletes.add(last);
+                    // Some znodes may be missing, or have foreign children.
+                    return Futures.all(deletes)
+                            .exceptionallyCompose(thrown -> FencedStore.isObstacle(thrown) && last.isCompletedExceptionally()
+                                    ? fenced.deleteTree(config)
+                                            .thenCompose(nothing -> fenced.deleteTree(TopicZNode.path(topic)))
+                                            .thenCompose(nothing -> fenced.deleteTree(mark))
+                                    : CompletableFuture.failedFuture(thrown));
                 });
     }
 

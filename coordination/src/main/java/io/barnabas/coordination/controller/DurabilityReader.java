@@ -81,7 +81,11 @@ final class DurabilityReader {
 
     /** Reads the profiles of these brokers, and the unclean starts of all. Call after the registrations were read. */
     CompletableFuture<BrokerStarts> readStarts(Collection<Integer> brokerIds, List<BrokerRegistration> live) {
-        var marks = children(UncleanStartZNode.PARENT).thenCompose(names -> read(names, UncleanStartZNode::path));
+        var marks = children(UncleanStartZNode.PARENT)
+                .thenApply(names -> names.stream()
+                        .filter(name -> UncleanStartZNode.brokerId(name).isPresent())
+                        .toList())
+                .thenCompose(names -> read(names, UncleanStartZNode::path));
         return read(brokerIds, BrokerProfileZNode::path)
                 .thenCombineAsync(
                         marks,
@@ -135,6 +139,8 @@ final class DurabilityReader {
                                         found -> found.forEach(name -> paths.add(bucket + "/" + name)),
                                         () -> missing.add(bucket));
                     }
+                    // A foreign znode may not be readable.
+                    paths.removeIf(path -> EligibleReplicasZNode.ofPath(path).isEmpty());
                     return createFolders(missing).thenCompose(nothing -> read(paths, path -> path));
                 });
     }

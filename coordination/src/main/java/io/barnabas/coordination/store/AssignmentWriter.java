@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Writes the replicas of partitions. Brokers add partitions to the same znodes, and operators write the old znode.
@@ -39,8 +40,14 @@ public final class AssignmentWriter {
 
     /** Removes partitions from an operator's request, and deletes the znode with the last of them. */
     public CompletableFuture<Void> dropLegacy(Set<TopicPartition> done) {
-        return Futures.orElse(
-                fenced.update(ReassignPartitionsZNode.PATH, node -> legacyWithout(done, node)), Code.NO_NODE, null);
+        String path = ReassignPartitionsZNode.PATH;
+        Function<Node, Optional<Write>> change = node -> legacyWithout(done, node);
+        // The znode must not stay, or the next controller would move the partitions again.
+        CompletableFuture<Void> dropped = fenced.update(path, change)
+                .exceptionallyCompose(thrown -> MetadataStoreException.codeOf(thrown) == Code.NOT_EMPTY
+                        ? fenced.deleteChildren(path).thenCompose(nothing -> fenced.update(path, change))
+                        : CompletableFuture.failedFuture(thrown));
+        return Futures.orElse(dropped, Code.NO_NODE, null);
     }
 
     private static Optional<Write> legacyWithout(Set<TopicPartition> done, Node node) {

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fences the writes of one controller. Every transaction checks the version of {@code /controller_epoch} from its election, and
  * fails as a whole after another controller has been elected.
  */
 public final class FencedStore {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.controller.KafkaController");
     private static final int MAX_ATTEMPTS = 10;
 
     private final MetadataStore store;
@@ -55,24 +58,56 @@ public final class FencedStore {
                         : Futures.orElse(multi(List.of(Write.create(path, data))), Code.NODE_EXISTS, null));
     }
 
-    /** Deletes the znodes in one transaction, or one by one if some are already missing. */
-    public CompletableFuture<Void> deleteLeniently(List<String> paths) {
+    /** Deletes the znodes in one transaction. */
+    public CompletableFuture<Void> delete(List<String> paths) {
         // Any version: whatever their last state is, the controller epoch protects the write.
-        List<Write> deletes = paths.stream()
+        return multi(paths.stream()
                 .map(path -> Write.delete(path, MetadataStore.ANY_VERSION))
-                .toList();
-        return multi(deletes).exceptionallyCompose(thrown -> {
-            if (MetadataStoreException.codeOf(thrown) != Code.NO_NODE || isFenced(thrown)) {
+                .toList());
+    }
+
+    /** Deletes znodes that may be missing, and that may stay: a foreign child or ACL only gives a warning. */
+    public CompletableFuture<Void> deleteLeniently(List<String> paths) {
+        return delete(paths).exceptionallyCompose(thrown -> {
+            if (!isObstacle(thrown)) {
                 return CompletableFuture.failedFuture(thrown);
             }
-            return Futures.all(deletes.stream()
-                    .map(delete -> multi(List.of(delete))
-                            .exceptionallyCompose(missing ->
-                                    MetadataStoreException.codeOf(missing) == Code.NO_NODE && !isFenced(missing)
-                                            ? CompletableFuture.completedFuture(null)
-                                            : CompletableFuture.failedFuture(missing)))
-                    .toList());
+            if (paths.size() > 1) {
+                return Futures.all(
+                        paths.stream().map(path -> deleteLeniently(List.of(path))).toList());
+            }
+            if (MetadataStoreException.codeOf(thrown) != Code.NO_NODE) {
+                warnOfLeftover(thrown);
+            }
+            return CompletableFuture.completedFuture(null);
         });
+    }
+
+    /** Whether a deletion has failed because of the znode itself. */
+    public static boolean isObstacle(Throwable thrown) {
+        Code code = MetadataStoreException.codeOf(thrown);
+        return (code == Code.NO_NODE || code == Code.NOT_EMPTY || code == Code.NO_AUTH) && !isFenced(thrown);
+    }
+
+    public static void warnOfLeftover(Throwable thrown) {
+        LOG.warn(
+                "Leaving a znode that is no longer needed: {}. Remove it with deleteall in zookeeper-shell.sh",
+                Futures.cause(thrown).getMessage());
+    }
+
+    /** Deletes a znode that must not stay, with all that is below it, as Apache's controller does. It may be missing. */
+    public CompletableFuture<Void> deleteTree(String path) {
+        return deleteChildren(path).thenCompose(nothing -> delete(List.of(path))
+                .exceptionallyCompose(
+                        thrown -> MetadataStoreException.codeOf(thrown) == Code.NO_NODE && !isFenced(thrown)
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(thrown)));
+    }
+
+    CompletableFuture<Void> deleteChildren(String path) {
+        return Futures.orElse(store.children(path), Code.NO_NODE, List.<String>of())
+                .thenCompose(names -> Futures.all(
+                        names.stream().map(name -> deleteTree(path + "/" + name)).toList()));
     }
 
     /**

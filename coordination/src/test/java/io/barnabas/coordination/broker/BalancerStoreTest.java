@@ -33,6 +33,7 @@ import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.BalancerZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -126,6 +127,14 @@ class BalancerStoreTest {
 
         Await.until("told", () -> changesSeenBySecond.get() > 0);
         assertEquals(BUSY, value(second.elect(null)).term().state());
+    }
+
+    @Test
+    void shouldReplaceALeaderZnodeWithForeignData() {
+        value(Futures.createMissing(store, BalancerZNode.FOLDERS));
+        value(store.multi(List.of(Write.create(BalancerZNode.LEADER, new byte[] {'?'}))));
+
+        assertEquals(1, value(first.elect(null)).leader());
     }
 
     @Test

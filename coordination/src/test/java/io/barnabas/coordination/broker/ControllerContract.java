@@ -347,6 +347,99 @@ abstract class ControllerContract {
     }
 
     @Test
+    void shouldOverwriteOutdatedEligibleReplicasThatHaveAForeignChild() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        write(store, Write.setData(STATE, Await.value(store.get(STATE)).data(), MetadataStore.ANY_VERSION));
+        write(store, Write.create(ELIGIBLE + "/foreign", null));
+        join(1);
+
+        // When
+        startController(2);
+
+        // Then
+        awaitState(store, -1, "[0]");
+        assertEquals(
+                Await.value(store.get(STATE)).stat().mzxid(),
+                Await.value(store.get(ELIGIBLE)).stat().mzxid());
+        assertTrue(exists(store, ELIGIBLE + "/foreign"));
+    }
+
+    @Test
+    void shouldExpandTheIsrThoughTheEligibleReplicasHaveAForeignChild() {
+        // Given
+        minIsr = 2;
+        Controller controller = controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(1).close();
+        awaitState(store, 0, "[0]");
+        write(store, Write.create(ELIGIBLE + "/foreign", null));
+        join(1);
+
+        // When: the controller leaves broker 1 out until it knows that it is back.
+        Await.until("the expansion", () -> {
+            var node = Await.value(store.get(STATE));
+            var state = TopicPartitionZNode.decode(T0, node.data(), node.stat().version())
+                    .leaderAndIsr();
+            alter(controller, 0, state.leaderEpoch(), state.partitionEpoch(), List.of(0, 1));
+            return state.isr().size() == 2;
+        });
+
+        // Then
+        awaitState(store, 0, "[0,1]");
+    }
+
+    @Test
+    void shouldDeleteATopicWhoseZnodesHaveForeignChildren() {
+        // Given
+        controllerOfT();
+        MetadataStore store = connect();
+        for (String parent : List.of(STATE, "/brokers/topics/t/partitions", "/brokers/topics/t", "/config/topics/t")) {
+            write(store, Write.create(parent + "/foreign", null));
+        }
+
+        // When
+        write(store, Write.create("/admin/delete_topics/t", null));
+
+        // Then
+        Await.until("the deletion", () -> !exists(store, "/admin/delete_topics/t"));
+        assertEquals(false, exists(store, "/brokers/topics/t") || exists(store, "/config/topics/t"));
+    }
+
+    @Test
+    void shouldEndAReassignmentWhoseZnodeHasAForeignChild() {
+        // Given
+        controllerOfT();
+        MetadataStore store = connect();
+        byte[] wanted = ReassignPartitionsZNode.encode(Map.of(new TopicPartition("nosuch", 0), List.of(1)));
+
+        // When
+        Await.value(store.multi(List.of(
+                Write.create(ReassignPartitionsZNode.PATH, wanted),
+                Write.create(ReassignPartitionsZNode.PATH + "/foreign", null))));
+
+        // Then
+        Await.until("the znode is gone", () -> !exists(store, ReassignPartitionsZNode.PATH));
+    }
+
+    @Test
+    void shouldRegisterAndElectThoughAMarkHasAForeignChild() {
+        // Given
+        MetadataStore store = connect();
+        joinUnclean(0).close();
+        Supplier<List<String>> marks = () -> Await.value(store.children(UncleanStartZNode.PARENT));
+        List<String> blocked = marks.get();
+        write(store, Write.create(UncleanStartZNode.path(blocked.get(0)) + "/foreign", null));
+
+        // When
+        joinUnclean(0).close();
+        controllerOfT();
+
+        // Then
+        Await.until("the other mark is gone", () -> marks.get().equals(blocked));
+    }
+
+    @Test
     void shouldAskTheCandidatesAndElectTheLongestLog() {
         // Given
         MetadataStore store = withEligibleReplica();
