@@ -127,6 +127,7 @@ final class ZooKeeperSession implements AutoCloseable {
 
     private volatile LongFunction<Optional<String>> probe = zxid -> Optional.empty();
     private boolean probing;
+    private long explainedNs;
     /** The last known reason why there is no connection. */
     private volatile String problem = NO_CONNECTION;
 
@@ -399,10 +400,12 @@ final class ZooKeeperSession implements AutoCloseable {
         return new Stat(stat.getCzxid(), stat.getMzxid(), stat.getVersion(), stat.getEphemeralOwner(), stat.getCtime());
     }
 
-    /** Logs each new reason once. */
+    /** Logs a reason when it is new, and then once a minute, because ZooKeeper's client logs every failed attempt. */
     private synchronized void explain(String reason) {
-        if (!connected && !closed && !reason.equals(problem)) {
+        long nowNs = System.nanoTime();
+        if (isWaiting() && (!reason.equals(problem) || nowNs - explainedNs > TimeUnit.MINUTES.toNanos(1))) {
             problem = reason;
+            explainedNs = nowNs;
             LOG.warn("[ZooKeeperClient Kafka server] Going on without ZooKeeper. {}", reason);
         }
     }

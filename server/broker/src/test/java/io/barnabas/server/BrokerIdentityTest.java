@@ -1,0 +1,28 @@
+package io.barnabas.server;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
+import io.barnabas.storage.log.checkpoint.MetaProperties;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BrokerIdentityTest {
+    @Test
+    void shouldFoundAClusterOnlyWithoutData(@TempDir Path dir) throws IOException {
+        // Given
+        BrokerIdentity.remembered(List.of(dir)).throwIfInAnyCluster();
+
+        // When
+        new BrokerMetadataCheckpoint(dir).write(MetaProperties.of(1, "ours"));
+
+        // Then
+        String message = assertThrows(StartupException.class, BrokerIdentity.remembered(List.of(dir))::throwIfInAnyCluster)
+                .getMessage();
+        assertTrue(message.contains("chroot") && message.contains("mounted"), message);
+    }
+}
