@@ -150,6 +150,7 @@ public final class ControllerContext {
         staying.forEach(fullStates::onRegistered);
         state.runningBrokers().forEach(fullStates::onFoundRunning);
         reassigning.addAll(partitionsWhere(partition -> partition.assignment().isBeingReassigned()));
+        trust.onLive(image.brokers().values());
         state.eligible().forEach(trust::setEligible);
         observe(state.starts(), state.lastOwnEpoch());
     }
@@ -176,6 +177,7 @@ public final class ControllerContext {
     void observe(Collection<BrokerRegistration> live) {
         Map<Integer, BrokerRegistration> before = image().brokers();
         delta().setBrokers(live);
+        trust.onLive(live);
         Map<Integer, BrokerRegistration> after = image().brokers();
         for (BrokerRegistration broker : before.values()) {
             if (hasNewEpoch(broker, after)) {

@@ -66,11 +66,16 @@ public sealed interface ControllerEvent {
         }
     }
 
-    /** Replicas of leaderless partitions have said where their logs end. */
-    record LogsReported(Map<TopicPartition, List<ReportedLog>> reports) implements ControllerEvent {
+    /**
+     * Replicas of leaderless partitions have said where their logs end.
+     *
+     * @param overdue the partitions that have waited long enough for their other candidates
+     */
+    record LogsReported(Map<TopicPartition, List<ReportedLog>> reports, Set<TopicPartition> overdue)
+            implements ControllerEvent {
         @Override
         public Decision decide(KafkaController controller) {
-            return controller.elections.onLogsReported(reports);
+            return controller.elections.onLogsReported(reports, overdue);
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ControllerRecord.PartitionChanged;
+import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -61,12 +62,25 @@ public final class EligibleReplicaTracker {
         }
     }
 
+    /** The leaders that a decision leaves without a successor. {@link #track} needs their clean stops. */
+    public Set<Integer> lostLeaders(Decision decision) {
+        Set<Integer> leaders = new TreeSet<>();
+        for (ControllerRecord record : decision.records()) {
+            if (record instanceof PartitionChanged changed
+                    && !changed.registration().leaderAndIsr().hasLeader()
+                    && state(changed.partition()).hasLeader()) {
+                leaders.add(state(changed.partition()).leader());
+            }
+        }
+        return leaders;
+    }
+
     /** The same decision, with the eligible replicas in its records. */
-    public Decision track(Decision decision, MinIsrSettings settings) {
+    public Decision track(Decision decision, MinIsrSettings settings, Map<Integer, CleanStop> stops) {
         Map<TopicPartition, List<Integer>> reassigned = newReplicas(decision);
         List<ControllerRecord> records = new ArrayList<>(decision.records());
         records.replaceAll(record -> record instanceof PartitionChanged changed && !changed.unclean()
-                ? track(changed, reassigned.get(changed.partition()), settings)
+                ? track(changed, reassigned.get(changed.partition()), settings, stops)
                 : record);
         return new Decision(records, decision.notices(), decision.followUps());
     }
@@ -104,7 +118,10 @@ public final class EligibleReplicaTracker {
 
     /** @param reassignedTo the replicas after the decision, or null if it leaves them alone */
     private PartitionChanged track(
-            PartitionChanged changed, @Nullable List<Integer> reassignedTo, MinIsrSettings settings) {
+            PartitionChanged changed,
+            @Nullable List<Integer> reassignedTo,
+            MinIsrSettings settings,
+            Map<Integer, CleanStop> stops) {
         TopicPartition partition = changed.partition();
         LeaderAndIsr now = state(partition);
         LeaderAndIsr next = changed.registration().leaderAndIsr();
@@ -139,10 +156,31 @@ public final class EligibleReplicaTracker {
                 unverified.add(replica);
             }
         }
+        List<Integer> uncounted = unverified.stream()
+                .filter(replica -> trust.lacksLog(replica, partition)
+                        || (doubtful && !now.isr().contains(replica))
+                        || (known != null && known.uncounted().contains(replica)))
+                .toList();
+        boolean awaits = !next.hasLeader() && next.isr().contains(leader) && hasStoppedAhead(partition, stops);
         int version = settings.version(partition.topic(), leader);
         return next.hasLeader() && eligible.isEmpty() && unverified.isEmpty()
                 ? changed
-                : changed.with(next, new EligibleReplicas(leader, minIsr, version, eligible, unverified));
+                : changed.with(
+                        next, new EligibleReplicas(leader, minIsr, version, eligible, unverified, uncounted, awaits));
+    }
+
+    /** Whether the last leader has stopped cleanly with records above its high watermark, and still has them. */
+    private boolean hasStoppedAhead(TopicPartition partition, Map<Integer, CleanStop> stops) {
+        int leader = lastLeader(partition);
+        if (trust.isUnverified(leader, partition)) {
+            return false;
+        }
+        if (!state(partition).hasLeader()) {
+            EligibleReplicas known = trust.eligible(partition);
+            return known != null && known.awaitsLeader();
+        }
+        CleanStop stop = stops.get(leader);
+        return stop != null && stop.includes(partition) && trust.isCurrent(leader, stop);
     }
 
     /** The replicas that had every committed record, unless they have lost some since. */

@@ -67,7 +67,7 @@ public final class KafkaController {
         return tracker;
     }
 
-    /** By partition, the replicas whose logs an election needs: all candidates, or for an unclean one all that are online. */
+    /** By partition, the replicas whose logs an election needs: its candidates, or for an unclean one all that are online. */
     public Map<TopicPartition, List<Integer>> logsToCompare(Collection<TopicPartition> partitions, boolean unclean) {
         return states.logsToCompare(partitions, unclean);
     }

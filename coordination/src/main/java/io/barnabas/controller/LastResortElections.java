@@ -15,9 +15,12 @@ import java.util.Optional;
  *   <li>an eligible replica
  *   <li>an in-sync replica that may have lost records, as Apache does. Only if the minimum is 1, if there is no other
  *       candidate, or if a candidate is one of Apache's brokers
- *   <li>the candidate with the most complete log, when all candidates have reported theirs
+ *   <li>the candidate with the most complete log, when all candidates have reported theirs. As many as the minimum
+ *       are enough if the others are late, or on failed log directories
  *   <li>the online replica with the most complete log, if an unclean election is allowed
  * </ol>
+ *
+ * The first and the third step wait for a last leader that has stopped cleanly with records that the others may lack.
  */
 final class LastResortElections {
     private final ControllerContext context;
@@ -30,19 +33,33 @@ final class LastResortElections {
 
     /** The first two steps, which need no answers. */
     Optional<LeaderAndIsr> atOnce(TopicPartition partition, LeaderAndIsr now) {
-        EligibleReplicas known = trust.eligible(partition);
-        List<Integer> replicas = context.replicas(partition);
-        Optional<Integer> eligible = Election.offline(
-                replicas,
-                known == null ? List.of() : known.eligible(),
-                r -> context.canLead(r, partition) && trust.isOurs(r));
-        if (eligible.isPresent()) {
-            return Optional.of(now.newLeaderAndIsr(eligible.get(), List.of(eligible.get())));
+        Optional<LeaderAndIsr> eligible = eligible(partition, now);
+        if (eligible.isPresent() && !awaitsLeader(partition, now)) {
+            return eligible;
         }
         return comparable(partition, now).isEmpty()
-                ? Election.offline(replicas, now.isr(), r -> context.isReplicaOnline(r, partition))
+                ? Election.offline(context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition))
                         .map(leader -> now.newLeaderAndIsr(leader, context.online(now.isr(), partition)))
                 : Optional.empty();
+    }
+
+    /** The first step, also if the last leader is awaited. */
+    Optional<LeaderAndIsr> eligible(TopicPartition partition, LeaderAndIsr now) {
+        EligibleReplicas known = trust.eligible(partition);
+        return Election.offline(
+                        context.replicas(partition),
+                        known == null || now.hasLeader() ? List.of() : known.eligible(),
+                        r -> context.canLead(r, partition) && trust.isOurs(r))
+                .map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
+    }
+
+    /** Only while Apache would wait too: no in-sync replica is online. */
+    private boolean awaitsLeader(TopicPartition partition, LeaderAndIsr now) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known != null
+                && known.awaitsLeader()
+                && !trust.isUnverified(known.leader(), partition)
+                && context.online(now.isr(), partition).isEmpty();
     }
 
     /** The candidates, or none if their logs are not compared. */
@@ -61,19 +78,43 @@ final class LastResortElections {
         if (unclean) {
             return online.size() > 1 && online.stream().allMatch(trust::isOurs) ? online : List.of();
         }
-        List<Integer> candidates = comparable(
-                partition, context.registration(partition).orElseThrow().leaderAndIsr());
-        return online.containsAll(candidates) ? candidates : List.of();
+        LeaderAndIsr now = context.registration(partition).orElseThrow().leaderAndIsr();
+        List<Integer> candidates = comparable(partition, now);
+        List<Integer> asked = context.online(candidates, partition);
+        return (asked.equals(candidates) || areEnough(partition, asked)) && !awaitsLeader(partition, now)
+                ? asked
+                : List.of();
     }
 
-    /** The third step. */
-    Optional<LeaderAndIsr> amongCandidates(TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports) {
-        List<Integer> candidates = toAsk(partition, false);
-        List<LogEnd> ends = current(candidates, now, reports).stream()
+    /** Whether one of these candidates is complete, unless as many replicas as the minimum have lost data. */
+    private boolean areEnough(TopicPartition partition, List<Integer> candidates) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known != null && known.counted(candidates).size() >= known.minIsr();
+    }
+
+    /**
+     * The third step.
+     *
+     * @param overdue whether the wait for the candidates that have not answered is over
+     */
+    Optional<LeaderAndIsr> amongCandidates(
+            TopicPartition partition, LeaderAndIsr now, List<ReportedLog> reports, boolean overdue) {
+        List<LogEnd> ends = current(toAsk(partition, false), now, reports).stream()
                 .filter(end -> !end.equals(LogEnd.unknown(end.brokerId())))
                 .toList();
-        return LogEnd.mostComplete(ends.size() == candidates.size() ? ends : List.of())
-                .map(best -> now.newLeaderAndIsr(best.brokerId(), List.of(best.brokerId())));
+        Optional<Integer> best = LogEnd.mostComplete(ends).map(LogEnd::brokerId);
+        List<Integer> answered = ends.stream().map(LogEnd::brokerId).toList();
+        List<Integer> missing = comparable(partition, now).stream()
+                .filter(r -> !answered.contains(r))
+                .toList();
+        if (missing.isEmpty()) {
+            return best.map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
+        }
+        boolean onlyFailedDirs =
+                missing.stream().allMatch(r -> context.replicasOnOfflineDirs(r).contains(partition));
+        return (overdue || onlyFailedDirs) && areEnough(partition, answered)
+                ? best.map(now::newDoubtfulLeader)
+                : Optional.empty();
     }
 
     /** The fourth step. It needs a report of each replica to ask, if only that it has not answered. */

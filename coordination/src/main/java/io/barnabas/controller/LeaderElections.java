@@ -127,8 +127,8 @@ final class LeaderElections {
         return Decision.ofLeadership(states.electUnclean(withoutLeader(partitions), reports));
     }
 
-    Decision onLogsReported(Map<TopicPartition, List<ReportedLog>> reports) {
-        return Decision.ofLeadership(states.electMostComplete(reports));
+    Decision onLogsReported(Map<TopicPartition, List<ReportedLog>> reports, Set<TopicPartition> overdue) {
+        return Decision.ofLeadership(states.electMostComplete(reports, overdue));
     }
 
     /** A new leader epoch is enough: the tracker then writes what is left of the eligible replicas. */

@@ -103,15 +103,17 @@ final class PartitionStateMachine {
         return known != null
                 && known.candidates(context.replicas(partition), now.isr()).stream()
                         .anyMatch(r -> trust.hasJustStarted(r, partition)
-                                && !known.unverified().contains(r));
+                                && !(trust.lacksLog(r, partition) ? known.uncounted() : known.unverified())
+                                        .contains(r));
     }
 
-    /** Elects the most complete log of each partition whose candidates have all reported theirs. */
-    List<ControllerRecord> electMostComplete(Map<TopicPartition, List<ReportedLog>> reports) {
+    /** Elects the most complete log of each partition of which enough candidates have reported theirs. */
+    List<ControllerRecord> electMostComplete(
+            Map<TopicPartition, List<ReportedLog>> reports, Set<TopicPartition> overdue) {
         return changes(
                 new TreeSet<>(reports.keySet()),
-                (partition, now) ->
-                        lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of())));
+                (partition, now) -> lastResort.amongCandidates(
+                        partition, now, reports.getOrDefault(partition, List.of()), overdue.contains(partition)));
     }
 
     /** Gives leaderless partitions a leader if any replica is online. Records may be lost. */
@@ -120,7 +122,9 @@ final class PartitionStateMachine {
         List<ControllerRecord> records = new ArrayList<>(changes(partitions, (partition, now) -> reassessed(
                         partition, now)
                 .filter(LeaderAndIsr::hasLeader)
-                .or(() -> lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of())))));
+                .or(() -> lastResort.eligible(partition, now))
+                .or(() ->
+                        lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of()), false))));
         Set<TopicPartition> rest = new TreeSet<>(partitions);
         rest.removeAll(Decision.partitions(records));
         Rule unclean = (partition, now) -> lastResort

@@ -1,8 +1,11 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.UncleanStart;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +23,12 @@ public final class ReplicaTrust {
 
     /** The replicas of brokers that have just started uncleanly, until the states of their partitions show it. */
     private final Map<Integer, Set<TopicPartition>> justStarted = new HashMap<>();
+
+    /** Those of them whose logs were gone. */
+    private final Set<PartitionAndReplica> withoutLog = new HashSet<>();
+
+    /** The latest registration of each broker that has been live for this controller. */
+    private final Map<Integer, Long> lastEpochs = new HashMap<>();
 
     /** The defaults with which those brokers have led before they started. */
     private final Map<Integer, Integer> lastMinIsrDefaults = new HashMap<>();
@@ -39,12 +48,26 @@ public final class ReplicaTrust {
 
     void onUncleanStart(UncleanStart start, Set<TopicPartition> partitions) {
         justStarted.computeIfAbsent(start.brokerId(), id -> new HashSet<>()).addAll(partitions);
+        partitions.stream()
+                .filter(start::lacksLog)
+                .forEach(partition -> withoutLog.add(new PartitionAndReplica(partition, start.brokerId())));
         lastMinIsrDefaults.merge(start.brokerId(), start.lastMinIsr(), Math::max);
     }
 
     void onUncleanStartsHandled() {
         justStarted.clear();
+        withoutLog.clear();
         lastMinIsrDefaults.clear();
+    }
+
+    void onLive(Collection<BrokerRegistration> brokers) {
+        brokers.forEach(broker -> lastEpochs.put(broker.id(), broker.epoch()));
+    }
+
+    /** Whether the broker's last leaderships ended with this stop. It may have registered again, unnoticed so far. */
+    boolean isCurrent(int broker, CleanStop stop) {
+        Long lastEpoch = lastEpochs.get(broker);
+        return stop.isLatest() || (lastEpoch != null && lastEpoch == stop.brokerEpoch());
     }
 
     public @Nullable EligibleReplicas eligible(TopicPartition partition) {
@@ -68,6 +91,11 @@ public final class ReplicaTrust {
     boolean hasJustStarted(int replica, TopicPartition partition) {
         Set<TopicPartition> partitions = justStarted.get(replica);
         return partitions != null && partitions.contains(partition);
+    }
+
+    /** Whether the replica has {@link #hasJustStarted just started} with an empty or replaced disk. */
+    boolean lacksLog(int replica, TopicPartition partition) {
+        return withoutLog.contains(new PartitionAndReplica(partition, replica));
     }
 
     /** Whether the replica may have lost records, even if it is in the in-sync set. */

@@ -10,6 +10,7 @@ import io.barnabas.metadata.PartitionImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -118,6 +119,14 @@ public interface ClusterCoordination extends AutoCloseable {
      * again when its registration disappears.
      */
     void leave();
+
+    /**
+     * Stores a {@link io.barnabas.metadata.CleanStop}. Call before the registration ends. Without one, it does nothing.
+     *
+     * @param ahead the partitions that this broker leads, and whose logs end above the high watermark
+     * @param withLeader the partitions whose leader it knows. For the others, the record of its last stop stays
+     */
+    CompletableFuture<?> recordStop(int brokerId, Set<TopicPartition> ahead, Set<TopicPartition> withLeader);
 
     /**
      * Notifies the controller that a log directory of this broker has failed. The controller then requests the state of

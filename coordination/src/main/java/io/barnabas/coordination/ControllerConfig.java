@@ -11,6 +11,7 @@ import java.util.Objects;
  * @param deleteTopicEnable delete.topic.enable
  * @param uncleanLeaderElectionEnable unclean.leader.election.enable, the default of topics without an override
  * @param rebalance the settings of automatic preferred leader elections
+ * @param candidateWaitMs barnabas.election.candidate.wait.ms
  */
 public record ControllerConfig(
         int brokerId,
@@ -18,14 +19,17 @@ public record ControllerConfig(
         String interBrokerProtocolVersion,
         boolean deleteTopicEnable,
         boolean uncleanLeaderElectionEnable,
-        LeaderRebalance rebalance) {
+        LeaderRebalance rebalance,
+        long candidateWaitMs) {
+    public static final long DEFAULT_CANDIDATE_WAIT_MS = 30_000;
+
     public ControllerConfig {
         Objects.requireNonNull(interBrokerListenerName, "interBrokerListenerName");
         Objects.requireNonNull(interBrokerProtocolVersion, "interBrokerProtocolVersion");
         Objects.requireNonNull(rebalance, "rebalance");
     }
 
-    /** With Kafka's defaults of rebalancing. */
+    /** With the defaults of rebalancing and of the wait for candidates. */
     public ControllerConfig(
             int brokerId,
             String interBrokerListenerName,
@@ -38,7 +42,8 @@ public record ControllerConfig(
                 interBrokerProtocolVersion,
                 deleteTopicEnable,
                 uncleanLeaderElectionEnable,
-                LeaderRebalance.DEFAULT);
+                LeaderRebalance.DEFAULT,
+                DEFAULT_CANDIDATE_WAIT_MS);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.barnabas.metadata;
 import io.barnabas.common.TopicPartition;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one of our brokers publishes together with its registration.
@@ -17,8 +18,14 @@ public record BrokerStart(int minIsr, List<LogDir> logDirs, List<String> feature
      * @param mayHaveLost whether it may have lost records or whole logs
      * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
      * @param intact the partitions whose logs are as that broker has left them
+     * @param found all partitions that have a log there; null if it is offline
      */
-    public record LogDir(String path, boolean mayHaveLost, long brokerEpoch, Set<TopicPartition> intact) {}
+    public record LogDir(
+            String path,
+            boolean mayHaveLost,
+            long brokerEpoch,
+            Set<TopicPartition> intact,
+            @Nullable Set<TopicPartition> found) {}
 
     public List<String> paths() {
         return logDirs.stream().map(LogDir::path).toList();

@@ -14,12 +14,33 @@ import java.util.stream.Stream;
  * @param eligible replicas outside the in-sync set that are known to be complete. They can be elected
  * @param unverified replicas that were complete, but may not be any more, usually after an unclean shutdown. They are in
  *     the in-sync set only if there is no leader
+ * @param uncounted the unverified replicas that do not count towards {@link #minIsr} in an election: their log was gone at
+ *     a start, or records may have been committed without them after a change of the setting or the assignment
+ * @param awaitsLeader whether the last leader has stopped cleanly with records above its high watermark. See {@link CleanStop}
  */
 public record EligibleReplicas(
-        int leader, int minIsr, int configVersion, List<Integer> eligible, List<Integer> unverified) {
+        int leader,
+        int minIsr,
+        int configVersion,
+        List<Integer> eligible,
+        List<Integer> unverified,
+        List<Integer> uncounted,
+        boolean awaitsLeader) {
     public EligibleReplicas {
         eligible = BrokerIds.copyOf(eligible);
         unverified = BrokerIds.copyOf(unverified);
+        uncounted = BrokerIds.copyOf(uncounted);
+    }
+
+    /** All candidates count, and the last leader is not awaited. */
+    public EligibleReplicas(
+            int leader, int minIsr, int configVersion, List<Integer> eligible, List<Integer> unverified) {
+        this(leader, minIsr, configVersion, eligible, unverified, List.of(), false);
+    }
+
+    /** Those of these candidates that count. Any {@link #minIsr} of them include a complete one, or too many have lost data. */
+    public List<Integer> counted(List<Integer> candidates) {
+        return candidates.stream().filter(id -> !uncounted.contains(id)).toList();
     }
 
     /** The replicas among which a complete one is, unless as many as {@link #minIsr} have lost data. In assignment order. */

@@ -20,6 +20,12 @@ public record LeaderAndIsr(
     public static final byte RECOVERED = 0;
     public static final byte RECOVERING = 1;
 
+    /**
+     * An election that has not heard all candidates raises the leader epoch by this much. So a replica whose log is that
+     * many epochs behind knows that the leader may lack acknowledged records, however late it returns.
+     */
+    public static final int DOUBTFUL_EPOCH_GAP = 10_000;
+
     public LeaderAndIsr {
         isr = BrokerIds.copyOf(isr);
     }
@@ -43,6 +49,12 @@ public record LeaderAndIsr(
 
     public LeaderAndIsr newRecoveringLeaderAndIsr(int newLeader, List<Integer> newIsr) {
         return new LeaderAndIsr(newLeader, leaderEpoch + 1, newIsr, RECOVERING, partitionEpoch);
+    }
+
+    /** See {@link #DOUBTFUL_EPOCH_GAP}. */
+    public LeaderAndIsr newDoubtfulLeader(int newLeader) {
+        return new LeaderAndIsr(
+                newLeader, leaderEpoch + DOUBTFUL_EPOCH_GAP, List.of(newLeader), leaderRecoveryState, partitionEpoch);
     }
 
     public LeaderAndIsr newEpoch() {

@@ -2,6 +2,7 @@ package io.barnabas.metadata;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker has started, and may have lost records. The mark stays in the store until a controller has acted on it.
@@ -10,5 +11,18 @@ import java.util.Set;
  * @param brokerEpoch of the registration that it came with
  * @param lastMinIsr min.insync.replicas in the server.properties of the previous process. A new machine may lack it
  * @param intact the replicas that it does not concern. The broker cannot list the others, because their disk may be gone
+ * @param found the other replicas whose logs it has found; null while a log directory is offline, which may have any
  */
-public record UncleanStart(String name, int brokerId, long brokerEpoch, int lastMinIsr, Set<TopicPartition> intact) {}
+public record UncleanStart(
+        String name,
+        int brokerId,
+        long brokerEpoch,
+        int lastMinIsr,
+        Set<TopicPartition> intact,
+        @Nullable Set<TopicPartition> found) {
+
+    /** Whether a replica that is not intact begins empty, or with an old copy of its log. */
+    public boolean lacksLog(TopicPartition partition) {
+        return found != null && !found.contains(partition);
+    }
+}

@@ -61,7 +61,7 @@ class EligibleReplicasTest {
     }
 
     private static UncleanStart mark(int id, long epoch) {
-        return new UncleanStart(id + "-0", id, epoch, 1, Set.of());
+        return new UncleanStart(id + "-0", id, epoch, 1, Set.of(), Set.of(T0));
     }
 
     private String start(int id, List<UncleanStart> marks) {
@@ -94,7 +94,7 @@ class EligibleReplicasTest {
     }
 
     private void report(LogEnd... ends) {
-        transcript.on(new ControllerEvent.LogsReported(reports(ends)));
+        transcript.on(new ControllerEvent.LogsReported(reports(ends), Set.of()));
     }
 
     private void setOnTopic(Integer minIsr, int version) {
@@ -166,7 +166,7 @@ class EligibleReplicasTest {
         begin();
         stop(3, 2, 1);
 
-        start(1, List.of(new UncleanStart("1-0", 1, nextEpoch, 2, Set.of(T0))));
+        start(1, List.of(new UncleanStart("1-0", 1, nextEpoch, 2, Set.of(T0), Set.of())));
 
         assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
     }
@@ -209,7 +209,7 @@ class EligibleReplicasTest {
         var early = reports(new LogEnd(1, 0, 900), new LogEnd(2, 0, 800));
 
         startUnclean(1);
-        transcript.on(new ControllerEvent.LogsReported(early));
+        transcript.on(new ControllerEvent.LogsReported(early, Set.of(T0)));
 
         assertFalse(now().hasLeader());
         assertEquals(List.of(1, 2), asked());
@@ -253,7 +253,7 @@ class EligibleReplicasTest {
         begin(
                 6,
                 ALL.stream()
-                        .map(id -> new UncleanStart(id + "-0", id, STATE_ZXID + id, 2, Set.of()))
+                        .map(id -> new UncleanStart(id + "-0", id, STATE_ZXID + id, 2, Set.of(), Set.of(T0)))
                         .toList());
 
         assertEquals("leader=-1 isr=[1, 2, 3] eligible=[] unverified=[1, 2, 3]", state());

@@ -8,6 +8,7 @@ import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.EndPoint;
@@ -45,6 +46,9 @@ final class Transcript {
 
     /** The configuration znodes. */
     final Map<ConfigEntity, MinIsrSettings.Setting> configs = new HashMap<>();
+
+    /** The clean stops in the store, by broker. */
+    final Map<Integer, CleanStop> stops = new HashMap<>();
 
     private final StringBuilder text = new StringBuilder();
     private KafkaController controller;
@@ -116,7 +120,11 @@ final class Transcript {
             Map<ConfigEntity, MinIsrSettings.Setting> read = new HashMap<>(configs);
             Set<ConfigEntity> sources = controller.tracker().sourcesFor(decision);
             read.keySet().retainAll(sources);
-            decision = sources.isEmpty() ? decision : controller.tracker().track(decision, new MinIsrSettings(read));
+            Map<Integer, CleanStop> readStops = new HashMap<>(stops);
+            readStops.keySet().retainAll(controller.tracker().lostLeaders(decision));
+            decision = sources.isEmpty()
+                    ? decision
+                    : controller.tracker().track(decision, new MinIsrSettings(read), readStops);
             decision.records().forEach(this::write);
             decision.records().forEach(controller::replay);
             controller.effects(decision).forEach(this::write);

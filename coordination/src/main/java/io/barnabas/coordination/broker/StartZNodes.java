@@ -7,6 +7,7 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.CleanStopZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -21,7 +22,8 @@ import java.util.concurrent.CompletableFuture;
 /** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
 final class StartZNodes {
     /** Folders to make sure of, parents first. */
-    static final List<String> FOLDERS = List.of("/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT);
+    static final List<String> FOLDERS =
+            List.of("/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT);
 
     private StartZNodes() {}
 
@@ -60,6 +62,8 @@ final class StartZNodes {
         suspect.removeAll(start.paths());
         long lastEpoch = lastProfile.map(node -> node.stat().mzxid()).orElse(BrokerRegistration.NO_EPOCH);
         Set<TopicPartition> intact = new HashSet<>();
+        Set<TopicPartition> found = new HashSet<>();
+        boolean anyOffline = false;
         for (BrokerStart.LogDir dir : start.logDirs()) {
             // The broker has run without this directory since: it is a backup, or a disk that was not mounted.
             boolean outdated = dir.brokerEpoch() >= 0 && dir.brokerEpoch() < lastEpoch;
@@ -67,6 +71,8 @@ final class StartZNodes {
                 suspect.add(dir.path());
             }
             intact.addAll(outdated ? Set.of() : dir.intact());
+            anyOffline |= dir.found() == null;
+            found.addAll(outdated || dir.found() == null ? Set.of() : dir.found());
         }
         List<Write> writes = new ArrayList<>();
         if (!suspect.isEmpty()) {
@@ -75,9 +81,13 @@ final class StartZNodes {
             int lastMinIsr = lastProfile
                     .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.minIsr(brokerId, node.data())))
                     .orElse(start.minIsr());
+            if (!writes.isEmpty()) {
+                intact.clear();
+            }
+            found.removeAll(intact);
             writes.add(Write.createSequential(
                     UncleanStartZNode.createPath(brokerId),
-                    UncleanStartZNode.encode(suspect, lastMinIsr, writes.isEmpty() ? intact : Set.of())));
+                    UncleanStartZNode.encode(suspect, lastMinIsr, intact, anyOffline ? null : found)));
         }
         return writes;
     }

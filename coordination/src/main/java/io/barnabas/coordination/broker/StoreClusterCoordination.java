@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -270,6 +271,14 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     public void leave() {
         leaving = true;
         toDetector(FailureDetector::leave);
+    }
+
+    @Override
+    public CompletableFuture<?> recordStop(int brokerId, Set<TopicPartition> ahead, Set<TopicPartition> withLeader) {
+        long epoch = registry.brokerEpoch();
+        return epoch == BrokerRegistration.NO_EPOCH
+                ? CompletableFuture.completedFuture(null)
+                : CleanStops.write(store, brokerId, epoch, ahead, withLeader);
     }
 
     private void toDetector(Consumer<FailureDetector> news) {

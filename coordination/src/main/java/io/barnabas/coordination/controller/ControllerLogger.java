@@ -68,6 +68,7 @@ final class ControllerLogger {
     static void onElections(
             int brokerId, ControllerEvent event, List<ControllerRecord> records, ControllerContext known) {
         List<TopicPartition> waiting = new ArrayList<>();
+        List<TopicPartition> awaitingLeader = new ArrayList<>();
         for (ControllerRecord record : records) {
             if (record instanceof ControllerRecord.PartitionChanged changed) {
                 TopicPartition partition = changed.partition();
@@ -75,7 +76,9 @@ final class ControllerLogger {
                 EligibleReplicas before = known.trust().eligible(partition);
                 String elected = "[Controller id={}] Elected broker {} for {}";
                 if (leader == LeaderAndIsr.NO_LEADER) {
-                    if (changed.eligible() != null
+                    if (changed.eligible() != null && changed.eligible().awaitsLeader()) {
+                        awaitingLeader.add(partition);
+                    } else if (changed.eligible() != null
                             && !changed.eligible().unverified().isEmpty()) {
                         waiting.add(partition);
                     }
@@ -92,6 +95,14 @@ final class ControllerLogger {
                     LOG.info(elected + " from its eligible leader replicas", brokerId, leader, partition);
                 }
             }
+        }
+        if (!awaitingLeader.isEmpty()) {
+            LOG.info(
+                    "[Controller id={}] Partitions whose last leader has stopped with records that the other replicas may"
+                            + " lack: {}, such as {}. They wait for it. kafka-doctor.sh --zookeeper says how to elect another",
+                    brokerId,
+                    awaitingLeader.size(),
+                    awaitingLeader.get(0));
         }
         if (!waiting.isEmpty()) {
             LOG.warn(

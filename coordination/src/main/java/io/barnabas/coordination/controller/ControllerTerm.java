@@ -161,7 +161,7 @@ final class ControllerTerm {
                 events::put,
                 protocol.isTopicIdsSupported() ? this::identify : null);
         watcher = new ClusterWatcher(config, dependencies, current, reader, durability);
-        logEnds = new LogEndQueries(dependencies.channel(), current);
+        logEnds = new LogEndQueries(dependencies.channel(), current, config.candidateWaitMs());
         electionSettings = new ElectionSettings(current, uncleanElection, durability, logEnds);
         watching = false;
         fenced.createMissing(FeatureZNode.PATH, FeatureZNode.encodeEmpty())
@@ -368,9 +368,11 @@ final class ControllerTerm {
             write(task, decision, answer, decision.toPersist());
             return;
         }
-        await(task, durability.readMinIsr(sources), (settings, thrown) -> {
+        var settings = durability.readMinIsr(sources);
+        var stops = durability.readStops(kafka.tracker().lostLeaders(decision));
+        await(task, Futures.all(List.of(settings, stops)), (nothing, thrown) -> {
             if (thrown == null) {
-                Decision tracked = kafka.tracker().track(decision, settings);
+                Decision tracked = kafka.tracker().track(decision, settings.join(), stops.join());
                 write(task, tracked, answer, tracked.toPersist());
             } else {
                 task.answer().completeExceptionally(thrown);

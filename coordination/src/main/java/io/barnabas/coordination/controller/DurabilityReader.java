@@ -11,11 +11,13 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.CleanStopZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.ControllerEpochZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.MetadataImage;
@@ -118,7 +120,7 @@ final class DurabilityReader {
         marks.forEach((name, node) -> UncleanStartZNode.brokerId(name).ifPresent(broker -> {
             long epoch = node.stat().czxid();
             starts.add(Unreadable.skip(() -> UncleanStartZNode.decode(name, broker, epoch, node.data()))
-                    .orElse(new UncleanStart(name, broker, epoch, 1, Set.of())));
+                    .orElse(new UncleanStart(name, broker, epoch, 1, Set.of(), Set.of())));
         }));
         return starts;
     }
@@ -167,6 +169,22 @@ final class DurabilityReader {
                         .map(fenced::deleteLeniently)
                         .toList())
                 .thenApply(nothing -> valid);
+    }
+
+    /** Reads the records of those of these brokers that have one. */
+    CompletableFuture<Map<Integer, CleanStop>> readStops(Set<Integer> brokerIds) {
+        return read(brokerIds, CleanStopZNode::path)
+                .thenCombineAsync(
+                        read(brokerIds, BrokerProfileZNode::path),
+                        (nodes, profiles) -> {
+                            Map<Integer, CleanStop> stops = new HashMap<>();
+                            profiles.forEach((id, profile) -> Optional.ofNullable(nodes.get(id))
+                                    .flatMap(node -> Unreadable.skip(() -> CleanStopZNode.decode(
+                                            id, profile.stat().mzxid(), node.data())))
+                                    .ifPresent(stop -> stops.put(id, stop)));
+                            return stops;
+                        },
+                        thread);
     }
 
     CompletableFuture<MinIsrSettings> readMinIsr(Set<ConfigEntity> sources) {

@@ -8,6 +8,7 @@ import io.barnabas.controller.ControllerEvent;
 import io.barnabas.controller.ReportedLog;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LogEnd;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,16 +38,22 @@ final class LogEndQueries {
 
     private final BrokerChannel channel;
     private final TermContext term;
+    private final long candidateWaitMs;
     private final Set<TopicPartition> waiting = new TreeSet<>();
+
+    /** For the waiting partitions that have had enough answers: completes when the other candidates are late. */
+    private final Map<TopicPartition, CompletableFuture<Void>> deadlines = new HashMap<>();
+
     private final List<CompletableFuture<?>> uncleanQueries = new ArrayList<>();
     private boolean asking;
 
-    LogEndQueries(BrokerChannel channel, TermContext term) {
+    LogEndQueries(BrokerChannel channel, TermContext term, long candidateWaitMs) {
         this.channel = channel;
         this.term = term;
+        this.candidateWaitMs = candidateWaitMs;
     }
 
-    /** Reports the logs of all candidates to the controller, until these partitions do not wait for that any more. */
+    /** Reports the logs of the candidates to the controller, until these partitions do not wait for that any more. */
     void compareCandidates(Set<TopicPartition> partitions) {
         waiting.addAll(partitions);
         if (!asking) {
@@ -57,13 +64,34 @@ final class LogEndQueries {
     private void askCandidates() {
         Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(waiting, false);
         waiting.retainAll(replicas.keySet());
+        deadlines.keySet().retainAll(waiting);
         asking = !waiting.isEmpty();
         if (asking) {
             ask(replicas, reports -> {
-                term.submit(new ControllerEvent.LogsReported(reports));
+                term.submit(new ControllerEvent.LogsReported(reports, overdue(reports)));
                 term.executeLater(this::askCandidates, PAUSE_MS);
             });
         }
+    }
+
+    /** Starts the wait of the partitions that have enough answers now, and returns those whose wait is over. */
+    private Set<TopicPartition> overdue(Map<TopicPartition, List<ReportedLog>> reports) {
+        CompletableFuture<Void> deadline = new CompletableFuture<>();
+        Set<TopicPartition> overdue = new HashSet<>();
+        reports.forEach((partition, logs) -> {
+            EligibleReplicas known = term.kafka().context().trust().eligible(partition);
+            List<Integer> answered =
+                    logs.stream().map(log -> log.end().brokerId()).toList();
+            if (known != null
+                    && known.counted(answered).size() >= known.minIsr()
+                    && deadlines.computeIfAbsent(partition, key -> deadline).isDone()) {
+                overdue.add(partition);
+            }
+        });
+        if (deadlines.containsValue(deadline)) {
+            term.executeLater(() -> deadline.complete(null), candidateWaitMs);
+        }
+        return overdue;
     }
 
     /** The logs of the online replicas of those partitions that have no leader, as far as they are reported in time. */

@@ -49,6 +49,8 @@ public final class EligibleReplicasZNode {
         json.put("config_version", replicas.configVersion());
         json.put("eligible", replicas.eligible());
         json.put("unverified", replicas.unverified());
+        json.put("uncounted", replicas.uncounted());
+        json.put("awaits_leader", replicas.awaitsLeader());
         return Json.bytes(json);
     }
 
@@ -60,6 +62,9 @@ public final class EligibleReplicasZNode {
                 fields.integer("min_isr"),
                 fields.integer("config_version"),
                 fields.integers("eligible"),
-                fields.integers("unverified"));
+                fields.integers("unverified"),
+                // Earlier versions did not store why a replica is unverified.
+                fields.integers(fields.has("uncounted") ? "uncounted" : "unverified"),
+                fields.has("awaits_leader") && fields.flag("awaits_leader"));
     }
 }

@@ -1,10 +1,15 @@
 package io.barnabas.coordination.znode;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of a znode's JSON object. Its errors name the znode and the missing or invalid field. */
@@ -111,6 +116,23 @@ final class Fields {
             throw unreadable(name);
         }
         return lists;
+    }
+
+    /** An object that {@link #byTopic} has made; empty when it is not there. */
+    Set<TopicPartition> partitions(String name) {
+        Set<TopicPartition> partitions = new HashSet<>();
+        namedIntegerLists(name)
+                .forEach(
+                        (topic, indexes) -> indexes.forEach(index -> partitions.add(new TopicPartition(topic, index))));
+        return partitions;
+    }
+
+    static Map<String, List<Integer>> byTopic(Set<TopicPartition> partitions) {
+        Map<String, List<Integer>> byTopic = new TreeMap<>();
+        new TreeSet<>(partitions)
+                .forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+                        .add(partition.partition()));
+        return byTopic;
     }
 
     private List<Integer> integers(@Nullable Object value, String name) {

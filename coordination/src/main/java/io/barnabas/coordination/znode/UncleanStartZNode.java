@@ -3,15 +3,11 @@ package io.barnabas.coordination.znode;
 import io.barnabas.common.Json;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.UncleanStart;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class UncleanStartZNode {
     public static final String PARENT = "/barnabas/unclean_starts";
 
-    /** A longer list of intact replicas is left out, so that the registration fits into one request. */
+    /** Longer lists of replicas are left out, so that the registration fits into one request. */
     private static final int MAX_BYTES = 256 * 1024;
 
     private static final Pattern NAME = Pattern.compile("(\\d{1,9})-\\d+");
@@ -46,26 +42,31 @@ public final class UncleanStartZNode {
     }
 
     /** @param logDirs the directories that may have lost records, for operators */
-    public static byte[] encode(List<String> logDirs, int lastMinIsr, Set<TopicPartition> intact) {
-        Map<String, List<Integer>> byTopic = new TreeMap<>();
-        new TreeSet<>(intact)
-                .forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
-                        .add(partition.partition()));
+    public static byte[] encode(
+            List<String> logDirs, int lastMinIsr, Set<TopicPartition> intact, @Nullable Set<TopicPartition> found) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("version", 1);
         json.put("log_dirs", logDirs);
         json.put("last_min_insync_replicas", lastMinIsr);
-        json.put("intact", byTopic);
-        byte[] data = Json.bytes(json);
-        return data.length <= MAX_BYTES || intact.isEmpty() ? data : encode(logDirs, lastMinIsr, Set.of());
+        json.put("intact", Fields.byTopic(intact));
+        json.put("found", Fields.byTopic(found == null ? Set.of() : found));
+        json.put("offline_dir", found == null);
+        if (Json.bytes(json).length > MAX_BYTES) {
+            json.put("intact", Map.of());
+            json.put("found", Map.of());
+        }
+        return Json.bytes(json);
     }
 
     /** @throws IllegalArgumentException if the data is invalid */
     public static UncleanStart decode(String name, int brokerId, long czxid, byte @Nullable [] data) {
         Fields fields = Fields.of(path(name), data);
-        Set<TopicPartition> intact = new HashSet<>();
-        fields.namedIntegerLists("intact")
-                .forEach((topic, indexes) -> indexes.forEach(index -> intact.add(new TopicPartition(topic, index))));
-        return new UncleanStart(name, brokerId, czxid, fields.integer("last_min_insync_replicas"), intact);
+        return new UncleanStart(
+                name,
+                brokerId,
+                czxid,
+                fields.integer("last_min_insync_replicas"),
+                fields.partitions("intact"),
+                fields.has("offline_dir") && fields.flag("offline_dir") ? null : fields.partitions("found"));
     }
 }

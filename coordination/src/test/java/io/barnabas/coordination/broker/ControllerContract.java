@@ -105,11 +105,11 @@ abstract class ControllerContract {
     }
 
     private static BrokerStart.LogDir clean(String path, long brokerEpoch) {
-        return new BrokerStart.LogDir(path, false, brokerEpoch, Set.of(T0));
+        return new BrokerStart.LogDir(path, false, brokerEpoch, Set.of(T0), Set.of(T0));
     }
 
     private static BrokerStart.LogDir unclean(String path) {
-        return new BrokerStart.LogDir(path, true, -1, Set.of());
+        return new BrokerStart.LogDir(path, true, -1, Set.of(), Set.of(T0));
     }
 
     private ClusterCoordination join(int id, BrokerStart start) {

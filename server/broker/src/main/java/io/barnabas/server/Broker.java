@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Node;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.controller.InterBrokerProtocol;
@@ -20,6 +21,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.MasterKeyConfig;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -55,9 +57,12 @@ import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
 import io.barnabas.server.replica.RequestTimer;
 import io.barnabas.server.security.token.DelegationTokens;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -300,7 +305,8 @@ public final class Broker {
     /** Registers this broker, and publishes with it whether it may have lost records. Completes with the broker epoch. */
     public CompletableFuture<Long> register(BrokerRegistration registration) {
         List<BrokerStart.LogDir> dirs = ports.logs().atStart().stream()
-                .map(dir -> new BrokerStart.LogDir(dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact()))
+                .map(dir -> new BrokerStart.LogDir(
+                        dir.path(), dir.mayHaveLost(), dir.brokerEpoch(), dir.intact(), dir.found()))
                 .toList();
         List<String> offered = new ArrayList<>(ClusterFeature.offeredWith(config));
         if (MasterKeyConfig.of(config).encrypts()) {
@@ -364,7 +370,8 @@ public final class Broker {
                 new ControllerConfig.LeaderRebalance(
                         config.autoLeaderRebalanceEnable(),
                         config.get(ReplicationConfigs.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS),
-                        config.get(ReplicationConfigs.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE)));
+                        config.get(ReplicationConfigs.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE)),
+                config.get(BarnabasConfigs.ELECTION_CANDIDATE_WAIT_MS));
     }
 
     /** Stops serving the partitions of a failed log directory, and notifies the controller. */
@@ -437,6 +444,23 @@ public final class Broker {
                                 config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS)),
                         ports.time())
                 .run();
+    }
+
+    /** Records where this broker, which is stopping, leads with records that the other replicas may lack. */
+    public CompletableFuture<?> recordStop() {
+        Set<TopicPartition> ahead = new HashSet<>();
+        Set<TopicPartition> withLeader = new HashSet<>();
+        replicaManager.forEachPartition(partition -> {
+            int leader = partition.state().leaderId();
+            if (leader >= 0) {
+                withLeader.add(partition.topicPartition());
+            }
+            PartitionLog log = partition.log();
+            if (leader == brokerId && log.logEndOffset() > log.highWatermark()) {
+                ahead.add(partition.topicPartition());
+            }
+        });
+        return ports.coordination().recordStop(brokerId, ahead, withLeader);
     }
 
     /** Stops sending requests to the controller and to transaction coordinators. */

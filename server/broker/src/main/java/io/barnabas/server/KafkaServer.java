@@ -58,6 +58,8 @@ public final class KafkaServer {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
     private static final String NO_ID = "";
     private static final long STARTUP_PATIENCE_MS = 1_000;
+
+    private static final long RECORD_STOP_MS = 2_000;
     /** For one attempt to connect to another broker. */
     private static final int CONNECT_TIMEOUT_MS = 10_000;
 
@@ -378,7 +380,10 @@ public final class KafkaServer {
                                 "controlled shutdown",
                                 () -> ifMade(endsWithCluster ? null : started, Broker::controlledShutdown)),
                         new Step("state", monitoring::onShutdown),
+                        // Twice: a closed listener can end the registration at once, but appends go on until then.
+                        new Step("record of the stop", () -> ifMade(started, this::recordStop)),
                         new Step("socket server", () -> ifMade(socketServer, SocketServer::stopProcessingRequests)),
+                        new Step("record of the stop", () -> ifMade(started, this::recordStop)),
                         new Step("fetchers", () -> ifMade(broker, Broker::stopFetchers)),
                         new Step(
                                 "features",
@@ -428,6 +433,20 @@ public final class KafkaServer {
     public void awaitShutdown() {
         try {
             ended.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void recordStop(Broker stopping) {
+        try {
+            stopping.recordStop().get(RECORD_STOP_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn(
+                    "{}could not record its stop in ZooKeeper. Its partitions may elect replicas that lack records"
+                            + " which it has acknowledged with acks=1: {}",
+                    id,
+                    e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

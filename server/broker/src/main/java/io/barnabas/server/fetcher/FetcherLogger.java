@@ -106,12 +106,16 @@ final class FetcherLogger {
         }
         if (truncation.to() != truncation.from()) {
             LOG.info(
-                    "{}Truncated partition {} from offset {} to {} to match leader epoch {}",
+                    "{}Truncated partition {} from offset {} to {} to match leader epoch {}{}",
                     ident,
                     partition.topicPartition(),
                     truncation.from(),
                     truncation.to(),
-                    partition.leaderEpoch());
+                    partition.leaderEpoch(),
+                    truncation.to() > truncation.from()
+                            ? ""
+                            : ". Records removed: " + (truncation.from() - truncation.to())
+                                    + ". Their leader may have acknowledged them with acks=1");
         }
     }
 

@@ -10,6 +10,7 @@ import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrPartition
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicError;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.partition.Follower;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.LeaderAndIsrState;
@@ -258,6 +259,9 @@ final class LeaderAndIsrApplier {
                 if (leaderAndIsr.leaderId() == brokerId) {
                     partition.makeLeader(leaderAndIsr, log);
                 } else {
+                    if (leaderAndIsr.leaderEpoch() - log.latestEpoch().orElse(0) >= LeaderAndIsr.DOUBTFUL_EPOCH_GAP) {
+                        log.doubtTail();
+                    }
                     partition.makeFollower(leaderAndIsr, log);
                 }
                 // Also if nothing has changed: the controller has confirmed the role.

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a log directory was like when the broker started.
@@ -10,5 +11,11 @@ import java.util.Set;
  * @param mayHaveLost whether it was not shut down cleanly, is new, or lacks logs that it had then
  * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
  * @param intact the partitions that it has, if it was shut down cleanly
+ * @param found the partitions that it has; null if it is offline
  */
-public record LogDirAtStart(String path, boolean mayHaveLost, long brokerEpoch, Set<TopicPartition> intact) {}
+public record LogDirAtStart(
+        String path,
+        boolean mayHaveLost,
+        long brokerEpoch,
+        Set<TopicPartition> intact,
+        @Nullable Set<TopicPartition> found) {}

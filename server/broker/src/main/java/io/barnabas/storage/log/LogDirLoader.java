@@ -48,7 +48,8 @@ final class LogDirLoader {
     }
 
     LogDirAtStart atStart() {
-        return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, clean ? Set.copyOf(found) : Set.of());
+        Set<TopicPartition> logs = Set.copyOf(found);
+        return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, clean ? logs : Set.of(), logs);
     }
 
     /** The epoch in the marker of the last clean shutdown; -1 if there is none. */

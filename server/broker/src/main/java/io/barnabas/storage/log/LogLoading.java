@@ -208,7 +208,7 @@ final class LogLoading {
                 .filter(directory -> directory.dir() == dir)
                 .map(LogDirLoader::atStart)
                 .findFirst()
-                .orElse(new LogDirAtStart(dir.toString(), false, -1, Set.of()));
+                .orElse(new LogDirAtStart(dir.toString(), false, -1, Set.of(), null));
     }
 
     /** Directories that may have lost records will not count as {@link #isSettled settled}. */

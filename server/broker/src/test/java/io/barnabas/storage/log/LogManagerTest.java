@@ -72,8 +72,8 @@ class LogManagerTest {
         first.getOrCreateLog(TP, Optional.empty());
         first.shutdown(5L);
         var expected = List.of(
-                new LogDirAtStart(clean.toString(), false, 5, Set.of(TP)),
-                new LogDirAtStart(added.toString(), true, -1, Set.of()));
+                new LogDirAtStart(clean.toString(), false, 5, Set.of(TP), Set.of(TP)),
+                new LogDirAtStart(added.toString(), true, -1, Set.of(), Set.of()));
 
         // When: a broker stops before it has registered
         LogManager unregistered = started(clean, added);
@@ -87,7 +87,7 @@ class LogManagerTest {
         registered.shutdown(7L);
         try (LogManager next = started(clean, added)) {
             assertEquals(
-                    new LogDirAtStart(added.toString(), false, 7, Set.of()),
+                    new LogDirAtStart(added.toString(), false, 7, Set.of(), Set.of()),
                     next.atStart().get(1));
         }
     }
@@ -102,7 +102,7 @@ class LogManagerTest {
 
         LocalLog.deleteTree(root.resolve("other-0"));
         LogManager second = started();
-        assertEquals(List.of(new LogDirAtStart(root.toString(), true, 5, Set.of(TP))), second.atStart());
+        assertEquals(List.of(new LogDirAtStart(root.toString(), true, 5, Set.of(TP), Set.of(TP))), second.atStart());
         second.shutdown(6L);
 
         for (String name : names()) {
@@ -111,7 +111,7 @@ class LogManagerTest {
             }
         }
         try (LogManager third = started()) {
-            assertEquals(List.of(new LogDirAtStart(root.toString(), true, 6, Set.of())), third.atStart());
+            assertEquals(List.of(new LogDirAtStart(root.toString(), true, 6, Set.of(), Set.of())), third.atStart());
         }
     }
 

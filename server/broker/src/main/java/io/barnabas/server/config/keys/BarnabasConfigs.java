@@ -10,6 +10,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.coordination.ControllerConfig;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,6 +41,13 @@ public final class BarnabasConfigs {
                     LOW,
                     "Milliseconds between connection probes. A reported broker has as long to object.")
             .between(1, 60_000);
+    public static final ConfigKey<Long> ELECTION_CANDIDATE_WAIT_MS = int64(
+                    "barnabas.election.candidate.wait.ms",
+                    ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS,
+                    LOW,
+                    "Milliseconds for which a partition without a complete replica waits for its other candidates, once"
+                            + " min.insync.replicas of them have reported their logs.")
+            .between(0, 604_800_000);
     public static final ConfigKey<Long> LOG_DIR_RESERVED_BYTES = int64(
                     "barnabas.log.dir.reserved.bytes",
                     64L * 1024 * 1024,
@@ -131,6 +139,7 @@ public final class BarnabasConfigs {
             FAILURE_DETECTION_ENABLE,
             FAILURE_DETECTION_PROBES,
             FAILURE_DETECTION_PROBE_INTERVAL_MS,
+            ELECTION_CANDIDATE_WAIT_MS,
             LOG_DIR_RESERVED_BYTES,
             LOG_DIR_UNFLUSHED_BYTES,
             AUTHORIZER_DENIAL_LOG_INTERVAL_MS,
