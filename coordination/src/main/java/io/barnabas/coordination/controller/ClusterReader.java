@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,19 +54,29 @@ final class ClusterReader {
         this.identifier = identifier;
     }
 
-    /** Reads the brokers, the deletions, and what the mirror lacks. It sets no watches. */
-    CompletableFuture<ClusterState> readState(int controllerEpoch, TopicsMirror mirror, DurabilityReader durability) {
+    /**
+     * Reads the brokers, the deletions, and what the mirror lacks. It sets no watches.
+     *
+     * @param reachable picks the registered brokers that count as live
+     */
+    CompletableFuture<ClusterState> readState(
+            int controllerEpoch,
+            TopicsMirror mirror,
+            DurabilityReader durability,
+            BiFunction<List<BrokerRegistration>, BrokerStarts, CompletableFuture<List<BrokerRegistration>>> reachable) {
         // Before the topics, so that every marked topic is known.
         CompletableFuture<List<String>> deletions = store.children(DeleteTopicsZNode.PARENT);
-        CompletableFuture<List<BrokerRegistration>> brokers = ClusterView.liveBrokers(store);
-        CompletableFuture<BrokerStarts> starts = brokers.thenCompose(durability::readAllStarts);
+        CompletableFuture<List<BrokerRegistration>> registered = ClusterView.liveBrokers(store);
+        CompletableFuture<BrokerStarts> starts = registered.thenCompose(durability::readAllStarts);
+        CompletableFuture<List<BrokerRegistration>> brokers =
+                starts.thenCompose(found -> reachable.apply(registered.join(), found));
         CompletableFuture<Integer> lastOwnEpoch = durability.swapOwnEpoch(controllerEpoch);
         CompletableFuture<Map<String, Node>> eligibleNodes = durability.readEligibleNodes();
         CompletableFuture<List<TopicAssignment>> identified =
                 mirror.refreshAfter(deletions).thenCompose(nothing -> readTopics(withoutIds(mirror), name -> null));
         var eligible = Futures.all(List.of(identified, eligibleNodes))
                 .thenComposeAsync(nothing -> durability.keepValid(eligibleNodes.join(), mirror.image()), thread);
-        return Futures.all(List.of(starts, lastOwnEpoch, eligible))
+        return Futures.all(List.of(brokers, lastOwnEpoch, eligible))
                 .thenApplyAsync(
                         nothing -> {
                             MetadataDelta delta = new MetadataDelta(mirror.image());

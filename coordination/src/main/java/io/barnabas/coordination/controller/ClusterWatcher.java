@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,9 +75,45 @@ final class ClusterWatcher {
         this.durability = durability;
     }
 
+    /**
+     * The brokers with which the term begins. If this broker has just crashed, the others may have too, and their
+     * registrations can outlast a power cut. They would fill the in-sync sets, and the replicas that have returned would
+     * be no candidates any more. So a broker counts as {@link #onUnreachable unreachable} then until it answers. Thread-safe.
+     */
+    CompletableFuture<List<BrokerRegistration>> reachable(List<BrokerRegistration> brokers, BrokerStarts starts) {
+        if (starts.unclean().stream().noneMatch(start -> start.brokerId() == brokerId)) {
+            return CompletableFuture.completedFuture(brokers);
+        }
+        List<CompletableFuture<BrokerProbe.Finding>> findings = brokers.stream()
+                .map(broker -> broker.endPoint(listenerName)
+                        .filter(endPoint -> broker.id() != brokerId)
+                        .map(probe::probe)
+                        .orElse(CompletableFuture.completedFuture(BrokerProbe.Finding.ANSWERS)))
+                .toList();
+        return Futures.values(findings).thenApply(found -> {
+            List<BrokerRegistration> live = new ArrayList<>();
+            for (int i = 0; i < brokers.size(); i++) {
+                BrokerRegistration broker = brokers.get(i);
+                if (found.get(i) == BrokerProbe.Finding.ANSWERS) {
+                    live.add(broker);
+                } else {
+                    LOG.warn(
+                            "[Controller id={}] Broker {} is registered, but accepts no connection. It is treated as"
+                                    + " offline until it does",
+                            brokerId,
+                            broker.id());
+                    term.execute(() -> unreachable.put(broker.id(), broker));
+                }
+            }
+            return live;
+        });
+    }
+
     /** Begins to follow the brokers, the names of the topics, and their deletions. */
     void start(List<BrokerRegistration> brokers) {
-        registered = brokers;
+        registered =
+                Stream.concat(brokers.stream(), unreachable.values().stream()).toList();
+        List.copyOf(unreachable.values()).forEach(this::probe);
         onBrokersChanged();
         readTopicsAndDeletions();
     }

@@ -165,7 +165,9 @@ final class ControllerTerm {
         electionSettings = new ElectionSettings(current, uncleanElection, durability, logEnds);
         watching = false;
         fenced.createMissing(FeatureZNode.PATH, FeatureZNode.encodeEmpty())
-                .thenCombine(reader.readState(elected.controllerEpoch(), mirror, durability), (nothing, state) -> state)
+                .thenCombine(
+                        reader.readState(elected.controllerEpoch(), mirror, durability, watcher::reachable),
+                        (nothing, state) -> state)
                 .whenComplete((state, thrown) -> current.execute(() -> begin(state, thrown)));
     }
 
