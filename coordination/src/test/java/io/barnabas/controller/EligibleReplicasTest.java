@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.CleanStop;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -95,6 +96,29 @@ class EligibleReplicasTest {
 
     private void report(LogEnd... ends) {
         transcript.on(new ControllerEvent.LogsReported(reports(ends), Set.of()));
+    }
+
+    private void reportOverdue(LogEnd... ends) {
+        transcript.on(new ControllerEvent.LogsReported(reports(ends), Set.of(T0)));
+    }
+
+    private void startEmpty(int id) {
+        start(id, List.of(new UncleanStart(id + "-0", id, nextEpoch, 1, Set.of(), Set.of())));
+    }
+
+    /** Brokers 1 and 2 have returned from a power cut, and 3 has not. */
+    private void beginWithoutBroker3() {
+        ALL.forEach(id -> live.put(id, Transcript.broker(id, nextEpoch++)));
+        begin(6, ALL.stream().map(id -> mark(id, STATE_ZXID + id)).toList());
+        stop(3);
+    }
+
+    /** Broker 2 is eligible and online when the leader stops with records above its high watermark. */
+    private void beginStopOfLeaderThatIsAhead(boolean isLatest) {
+        begin();
+        stop(3, 2);
+        startClean(2);
+        transcript.stops.put(1, new CleanStop(live.get(1).epoch(), isLatest, Set.of(T0)));
     }
 
     private void setOnTopic(Integer minIsr, int version) {
@@ -198,6 +222,135 @@ class EligibleReplicasTest {
         report(new LogEnd(1, 4, 900), new LogEnd(2, 5, 700), new LogEnd(3, 5, 800));
 
         assertEquals("leader=3 isr=[3] eligible=[] unverified=[1, 2]", state());
+    }
+
+    @Test
+    void shouldElectTheBestOfEnoughCandidatesWhenTheWaitForTheRestIsOver() {
+        beginWithoutBroker3();
+        int epoch = now().leaderEpoch();
+        assertEquals(List.of(1, 2), asked());
+        report(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100));
+        reportOverdue(new LogEnd(1, 0, 50));
+        assertFalse(now().hasLeader());
+
+        reportOverdue(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100));
+
+        assertEquals("leader=2 isr=[2] eligible=[] unverified=[1, 3]", state());
+        assertEquals(epoch + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldNotWaitForAFailedLogDirectory() {
+        beginWithoutBroker3();
+        startUnclean(3);
+        transcript.on(new ControllerEvent.LeaderAndIsrResponseReceived(3, Set.of(), Set.of(T0)));
+
+        report(new LogEnd(1, 0, 100), new LogEnd(2, 0, 50));
+
+        assertEquals(1, now().leader());
+    }
+
+    @Test
+    void shouldNotCountAReplacedDiskEvenAfterAnotherCrash() {
+        beginWithoutBroker3();
+        startEmpty(2);
+        startUnclean(2);
+
+        reportOverdue(new LogEnd(1, 0, 50), new LogEnd(2, -1, 0));
+
+        assertFalse(now().hasLeader());
+        startEmpty(3);
+        report(new LogEnd(1, 0, 50), new LogEnd(2, -1, 0), new LogEnd(3, -1, 0));
+        assertEquals(1, now().leader(), "nobody is left to wait for");
+    }
+
+    @Test
+    void shouldNotCountAReplicaThatMayHaveMissedRecordsUnderAnotherSetting() {
+        begin();
+        transcript.alter(T0, 1, 0, 0, List.of(1));
+        stop(3, 2);
+        startUnclean(2);
+        setOnTopic(null, 2);
+        stop(1);
+        startClean(3);
+
+        reportOverdue(new LogEnd(2, 0, 50), new LogEnd(3, 0, 50));
+
+        assertEquals("leader=-1 isr=[1] eligible=[] unverified=[2, 3]", state());
+    }
+
+    @Test
+    void shouldNeedAsManyCandidatesAsTheStoredMinimum() {
+        setOnTopic(3, 0);
+        beginWithoutBroker3();
+        setOnTopic(2, 1);
+        startEmpty(3);
+        stop(3);
+
+        reportOverdue(new LogEnd(1, 0, 50), new LogEnd(2, 0, 100));
+
+        assertFalse(now().hasLeader());
+    }
+
+    @Test
+    void shouldWaitForALeaderThatHasStoppedWithRecordsThatTheOthersLack() {
+        beginStopOfLeaderThatIsAhead(true);
+
+        stop(1);
+        startUnclean(3);
+
+        assertEquals("leader=-1 isr=[1] eligible=[2] unverified=[]", state());
+        startClean(1);
+        assertEquals("leader=1 isr=[1] eligible=[2] unverified=[]", state());
+    }
+
+    @Test
+    void shouldKeepSuchALeaderIfItHasRegisteredAgainBeforeItsStopIsNoticed() {
+        beginStopOfLeaderThatIsAhead(false);
+
+        startClean(1);
+
+        assertEquals(1, now().leader());
+    }
+
+    @Test
+    void shouldNotWaitForALeaderThatHasCrashedSinceItsRecordedStop() {
+        beginStopOfLeaderThatIsAhead(false);
+        startClean(1);
+
+        stop(1);
+
+        assertEquals(2, now().leader());
+    }
+
+    @Test
+    void shouldElectAnEligibleReplicaIfTheAwaitedLeaderReturnsEmpty() {
+        beginStopOfLeaderThatIsAhead(true);
+        stop(1);
+
+        startEmpty(1);
+
+        assertEquals("leader=2 isr=[2] eligible=[] unverified=[1]", state());
+    }
+
+    @Test
+    void shouldElectAnEligibleReplicaInsteadOfTheAwaitedLeaderOnRequest() {
+        beginStopOfLeaderThatIsAhead(true);
+        stop(1);
+
+        transcript.on(new ControllerEvent.ReplicaLeaderElection(Set.of(T0), true, Map.of()));
+
+        assertEquals("leader=2 isr=[2] eligible=[1] unverified=[]", state());
+    }
+
+    @Test
+    void shouldNotWaitForAStoppedLeaderWhileAnInSyncReplicaIsOnline() {
+        begin();
+        transcript.stops.put(1, new CleanStop(live.get(1).epoch(), true, Set.of(T0)));
+
+        stop(1);
+
+        assertEquals("leader=2 isr=[2, 3]", state());
     }
 
     @Test

@@ -455,6 +455,80 @@ abstract class ControllerContract {
     }
 
     @Test
+    void shouldElectAfterAPowerCutAlthoughABrokerNeverReturnsAndIsStillRegistered() {
+        // Given: t-0 is in sync on 0, 1 and 2, which are all registered, and nothing listens at their addresses
+        minIsr = 2;
+        MetadataStore store = connect();
+        List.of(0, 1, 2, 3).forEach(this::join);
+        startController(3);
+        NewTopic topic = new NewTopic("t", -1, (short) -1, Map.of(0, List.of(0, 1, 2)), Map.of());
+        Await.value(
+                clusters.get(3).topicAdmin().createTopics(List.of(topic), false).get("t"));
+        Await.until("t is known", () -> brokers.knows(2, "t", 1));
+        List.of(3, 0).forEach(id -> clusters.get(id).close());
+        brokers.logEnds.putAll(Map.of(0, new LogEnd(0, 0, 400), 1, new LogEnd(1, 0, 1_000)));
+
+        // When
+        var config = new ControllerConfig(
+                0, "PLAINTEXT", "3.9-IV0", true, false, ControllerConfig.LeaderRebalance.DEFAULT, 100);
+        joinUnclean(0).startController(config, brokers);
+        awaitState(store, -1, "[0,1,2]");
+        clusters.get(1).close();
+        joinUnclean(1);
+
+        // Then
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldAwaitALeaderThatHasRecordedItsStopAlsoIfItStopsAgainWithoutARole() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        Await.value(join(0).recordStop(0, Set.of(T0), Set.of(T0)));
+        clusters.get(0).close();
+        Await.value(join(0).recordStop(0, Set.of(), Set.of()));
+        clusters.get(0).close();
+        join(1);
+
+        // When
+        startController(2);
+
+        // Then
+        awaitState(store, -1, "[0]");
+        assertTrue(EligibleReplicasZNode.decode(
+                        T0, Await.value(store.get(ELIGIBLE)).data())
+                .awaitsLeader());
+        join(0);
+        awaitState(store, 0, "[0]");
+        Await.value(clusters.get(0).recordStop(0, Set.of(), Set.of(T0)));
+        clusters.get(0).close();
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldReportTheLogsThatAnUncleanStartHasNotFound() {
+        // Given
+        MetadataStore store = connect();
+        var offline = new BrokerStart.LogDir("/b", false, -1, Set.of(), null);
+        var empty = new BrokerStart.LogDir("/a", true, -1, Set.of(), Set.of());
+
+        // When
+        joinUnclean(0);
+        join(1, new BrokerStart(2, List.of(empty), List.of()));
+        join(2, new BrokerStart(2, List.of(empty, offline), List.of()));
+
+        // Then
+        assertEquals(
+                List.of(false, true, false),
+                Await.value(store.children(UncleanStartZNode.PARENT)).stream()
+                        .sorted()
+                        .map(name -> Await.value(store.get(UncleanStartZNode.path(name))))
+                        .map(node ->
+                                UncleanStartZNode.decode("", 0, 0, node.data()).lacksLog(T0))
+                        .toList());
+    }
+
+    @Test
     void shouldNotWaitForeverForASilentReplicaInAnUncleanElection() {
         // Given
         MetadataStore store = withEligibleReplica();
@@ -500,15 +574,15 @@ abstract class ControllerContract {
         assertEquals(List.of(), marks.get());
 
         join(0, new BrokerStart(2, List.of(clean("/a", -1)), List.of())).close();
-        assertEquals(List.of(mark("/b", 1, "\"t\":[0]")), marks.get());
+        assertEquals(List.of(mark("/b", 1, "\"t\":[0]", "")), marks.get());
 
         join(0, new BrokerStart(1, List.of(clean("/a", -1), unclean("/c")), List.of()));
-        assertEquals(List.of(mark("/c", 2, "")), marks.get());
+        assertEquals(List.of(mark("/c", 2, "", "\"t\":[0]")), marks.get());
     }
 
-    private static String mark(String dir, int lastMinIsr, String intact) {
+    private static String mark(String dir, int lastMinIsr, String intact, String found) {
         return "{\"version\":1,\"log_dirs\":[\"" + dir + "\"],\"last_min_insync_replicas\":" + lastMinIsr
-                + ",\"intact\":{" + intact + "}}";
+                + ",\"intact\":{" + intact + "},\"found\":{" + found + "},\"offline_dir\":false}";
     }
 
     @Test
@@ -526,7 +600,7 @@ abstract class ControllerContract {
 
         // Then
         String name = Await.value(store.children(UncleanStartZNode.PARENT)).get(0);
-        assertEquals(mark("/a", 1, ""), text(store, UncleanStartZNode.path(name)));
+        assertEquals(mark("/a", 1, "", ""), text(store, UncleanStartZNode.path(name)));
     }
 
     @Test

@@ -1,9 +1,12 @@
 package io.barnabas.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.LeaderAndIsr;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +63,20 @@ class RolesTest {
         assertEquals(
                 List.of("follow orders-0 of 1 in epoch 0", "unfollow orders-0", "unfollow orders-0"),
                 broker.peers.told);
+    }
+
+    @Test
+    void shouldDoubtItsRecordsOnlyAfterAnElectionThatHasNotHeardAllCandidates() {
+        // Given: an ordinary change of the leader
+        tell(0, 0, List.of(0, 1), 0);
+        tell(1, 1, List.of(0, 1), 0);
+        assertFalse(broker.log(0).isTailInDoubt());
+
+        // When
+        tell(1, 2 + LeaderAndIsr.DOUBTFUL_EPOCH_GAP, List.of(0, 1), 0);
+
+        // Then
+        assertTrue(broker.log(0).isTailInDoubt());
     }
 
     private Errors tell(int leader, int leaderEpoch, List<Integer> isr, int partition) {

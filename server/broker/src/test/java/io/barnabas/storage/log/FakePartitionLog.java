@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 /** The base of fake logs: default settings, no producers and no limits. */
 public abstract class FakePartitionLog implements PartitionLog {
     private volatile Executor slowDisk;
+    private volatile boolean isTailInDoubt;
 
     /** From now on appends may block, and belong on these threads. Null makes the disk healthy again. */
     public void slowDisk(Executor threads) {
@@ -19,7 +20,13 @@ public abstract class FakePartitionLog implements PartitionLog {
     public void setAsideFrom(long offset) {}
 
     @Override
-    public void doubtTail() {}
+    public void doubtTail() {
+        isTailInDoubt = true;
+    }
+
+    public boolean isTailInDoubt() {
+        return isTailInDoubt;
+    }
 
     @Override
     public void setRetentionListener(Runnable listener) {}
