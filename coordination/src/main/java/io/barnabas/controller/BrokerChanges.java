@@ -85,8 +85,10 @@ final class BrokerChanges {
         List<TopicPartition> concerned = context.partitionsOnBrokers(brokers).stream()
                 .filter(p -> context.replicas(p).stream()
                         .anyMatch(r -> context.trust().hasJustStarted(r, p)))
+                .filter(p -> !context.trust().justRestored().contains(p))
                 .toList();
-        return Decision.ofLeadership(states.reassess(concerned))
+        return Decision.ofLeadership(states.withoutRestoredLeaders())
+                .and(Decision.ofLeadership(states.reassess(concerned)))
                 .and(new Decision(List.of(), List.of(), List.of(new ControllerEvent.UncleanStartsRecorded(marks))));
     }
 

@@ -164,8 +164,11 @@ public final class ControllerContext {
         for (UncleanStart start : starts.unclean()) {
             Set<TopicPartition> partitions = partitionsWhere(partition -> {
                 PartitionRegistration state = partition.registration();
-                return partition.replicas().size() > 1
-                        && partition.replicas().contains(start.brokerId())
+                List<Integer> replicas = partition.replicas();
+                boolean concerned = start.isRestore()
+                        ? replicas.stream().allMatch(trust::isOurs)
+                        : replicas.size() > 1 && replicas.contains(start.brokerId());
+                return concerned
                         && state != null
                         && (state.controllerEpoch() <= lastOwnEpoch || partition.zxid() < start.brokerEpoch());
             });

@@ -5,6 +5,7 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
+import io.barnabas.metadata.RestoredEpochs;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,7 +67,13 @@ final class LastResortElections {
     private List<Integer> comparable(TopicPartition partition, LeaderAndIsr now) {
         EligibleReplicas known = trust.eligible(partition);
         List<Integer> candidates = known == null ? List.of() : known.candidates(context.replicas(partition), now.isr());
-        return candidates.size() > 1 && candidates.stream().allMatch(trust::isOurs) ? candidates : List.of();
+        return areWorthAsking(partition, candidates) ? candidates : List.of();
+    }
+
+    /** After a restore of ZooKeeper even a single log is asked for, because the new epoch must be above it. */
+    private boolean areWorthAsking(TopicPartition partition, List<Integer> replicas) {
+        return (replicas.size() > 1 || trust.isRestored(partition))
+                && replicas.stream().allMatch(trust::isOurs);
     }
 
     /** The replicas whose logs the third or the fourth step needs. Empty if that step cannot be taken or needs none. */
@@ -76,7 +83,7 @@ final class LastResortElections {
         }
         List<Integer> online = context.online(context.replicas(partition), partition);
         if (unclean) {
-            return online.size() > 1 && online.stream().allMatch(trust::isOurs) ? online : List.of();
+            return areWorthAsking(partition, online) ? online : List.of();
         }
         LeaderAndIsr now = context.registration(partition).orElseThrow().leaderAndIsr();
         List<Integer> candidates = comparable(partition, now);
@@ -107,14 +114,14 @@ final class LastResortElections {
         List<Integer> missing = comparable(partition, now).stream()
                 .filter(r -> !answered.contains(r))
                 .toList();
-        if (missing.isEmpty()) {
-            return best.map(leader -> now.newLeaderAndIsr(leader, List.of(leader)));
-        }
         boolean onlyFailedDirs =
                 missing.stream().allMatch(r -> context.replicasOnOfflineDirs(r).contains(partition));
-        return (overdue || onlyFailedDirs) && areEnough(partition, answered)
-                ? best.map(now::newDoubtfulLeader)
-                : Optional.empty();
+        boolean decided = missing.isEmpty() || ((overdue || onlyFailedDirs) && areEnough(partition, answered));
+        return best.filter(leader -> decided)
+                .map(leader -> missing.isEmpty()
+                        ? now.newLeaderAndIsr(leader, List.of(leader))
+                        : now.newDoubtfulLeader(leader))
+                .map(next -> aboveRestoredLogs(partition, next, reports));
     }
 
     /** The fourth step. It needs a report of each replica to ask, if only that it has not answered. */
@@ -126,6 +133,14 @@ final class LastResortElections {
                         .findFirst()
                 : LogEnd.mostComplete(ends.size() == asked.size() ? ends : List.of())
                         .map(LogEnd::brokerId);
+    }
+
+    /** The same election, with an epoch that no log has if it is the first after a restore of ZooKeeper. */
+    LeaderAndIsr aboveRestoredLogs(TopicPartition partition, LeaderAndIsr next, List<ReportedLog> reports) {
+        List<LogEnd> ends = reports.stream().map(ReportedLog::end).toList();
+        return trust.isRestored(partition)
+                ? next.withLeaderEpoch(RestoredEpochs.ofElection(next.leaderEpoch(), ends))
+                : next;
     }
 
     /** The reports of these replicas that still count, in their order. */

@@ -6,6 +6,7 @@ import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.PartitionRegistration;
+import io.barnabas.metadata.RestoredEpochs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -81,6 +82,14 @@ final class PartitionStateMachine {
         return next.isEmpty() && hasNewLoss(partition, now) ? Optional.of(now.newEpoch()) : next;
     }
 
+    /** Takes the leaders from the partitions whose states are from a backup of ZooKeeper, so that their logs are compared. */
+    List<ControllerRecord> withoutRestoredLeaders() {
+        return changes(
+                trust.justRestored(),
+                (partition, now) -> Optional.of(now.newLeader(LeaderAndIsr.NO_LEADER)
+                        .withLeaderEpoch(RestoredEpochs.ofComparison(now.leaderEpoch()))));
+    }
+
     private boolean mayStay(int replica, TopicPartition partition) {
         return context.isReplicaPresent(replica, partition) && !trust.isUnverified(replica, partition);
     }
@@ -131,7 +140,8 @@ final class PartitionStateMachine {
                 .unclean(partition, now, reports.getOrDefault(partition, List.of()))
                 .map(leader -> protocol.isLeaderRecoverySupported()
                         ? now.newRecoveringLeaderAndIsr(leader, List.of(leader))
-                        : now.newLeaderAndIsr(leader, List.of(leader)));
+                        : now.newLeaderAndIsr(leader, List.of(leader)))
+                .map(next -> lastResort.aboveRestoredLogs(partition, next, reports.getOrDefault(partition, List.of())));
         records.addAll(changes(rest, unclean, true));
         return records;
     }
@@ -259,8 +269,13 @@ final class PartitionStateMachine {
                 continue;
             }
             rule.next(partition, registration.get().leaderAndIsr())
-                    .ifPresent(state -> records.add(
-                            new ControllerRecord.PartitionChanged(partition, written(state), unclean, null)));
+                    .ifPresent(state -> records.add(new ControllerRecord.PartitionChanged(
+                            partition,
+                            written(state),
+                            unclean,
+                            !state.hasLeader() && trust.isRestored(partition)
+                                    ? trust.afterRestore(partition, context.replicas(partition))
+                                    : null)));
         }
         return records;
     }

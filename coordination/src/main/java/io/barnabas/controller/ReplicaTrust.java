@@ -9,9 +9,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What the controller knows about the completeness of replicas, beyond the in-sync sets. */
@@ -33,6 +35,9 @@ public final class ReplicaTrust {
     /** The defaults with which those brokers have led before they started. */
     private final Map<Integer, Integer> lastMinIsrDefaults = new HashMap<>();
 
+    /** The partitions whose states have just turned out to be from a backup, until those states show it. */
+    private final Set<TopicPartition> justRestored = new TreeSet<>();
+
     void setEligible(TopicPartition partition, @Nullable EligibleReplicas replicas) {
         if (replicas == null) {
             eligible.remove(partition);
@@ -47,6 +52,10 @@ public final class ReplicaTrust {
     }
 
     void onUncleanStart(UncleanStart start, Set<TopicPartition> partitions) {
+        if (start.isRestore()) {
+            justRestored.addAll(partitions);
+            return;
+        }
         justStarted.computeIfAbsent(start.brokerId(), id -> new HashSet<>()).addAll(partitions);
         partitions.stream()
                 .filter(start::lacksLog)
@@ -56,6 +65,7 @@ public final class ReplicaTrust {
 
     void onUncleanStartsHandled() {
         justStarted.clear();
+        justRestored.clear();
         withoutLog.clear();
         lastMinIsrDefaults.clear();
     }
@@ -98,10 +108,31 @@ public final class ReplicaTrust {
         return withoutLog.contains(new PartitionAndReplica(partition, replica));
     }
 
+    Set<TopicPartition> justRestored() {
+        return Collections.unmodifiableSet(justRestored);
+    }
+
+    /** Whether the partition's state is from a backup of ZooKeeper, and no leader has been elected since. */
+    boolean isRestored(TopicPartition partition) {
+        EligibleReplicas known = eligible.get(partition);
+        return justRestored.contains(partition) || (known != null && known.isRestored());
+    }
+
+    /** The candidates of a partition that {@link #isRestored is restored}. */
+    EligibleReplicas afterRestore(TopicPartition partition, List<Integer> replicas) {
+        EligibleReplicas known = eligible.get(partition);
+        List<Integer> uncounted = replicas.stream()
+                .filter(r -> lacksLog(r, partition)
+                        || (known != null && known.uncounted().contains(r)))
+                .toList();
+        return EligibleReplicas.afterRestore(replicas, uncounted);
+    }
+
     /** Whether the replica may have lost records, even if it is in the in-sync set. */
     public boolean isUnverified(int replica, TopicPartition partition) {
         EligibleReplicas known = eligible.get(partition);
         return hasJustStarted(replica, partition)
+                || isRestored(partition)
                 || (known != null && known.unverified().contains(replica));
     }
 }

@@ -52,6 +52,12 @@ public interface ClusterCoordination extends AutoCloseable {
      */
     void updateEndPoints(List<EndPoint> endPoints);
 
+    /** Records that the cluster has changed, so that the next start can tell an older backup of the store. Never blocks. */
+    void recordProgress();
+
+    /** Whether the store was restored from a backup since this broker's last run. Known before it is registered. */
+    boolean isRestored();
+
     /** The epoch of the current registration, {@link BrokerRegistration#NO_EPOCH} while there is none. */
     long brokerEpoch();
 

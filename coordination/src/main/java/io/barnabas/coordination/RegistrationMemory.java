@@ -13,6 +13,12 @@ public interface RegistrationMemory {
     /** Best effort. If the write fails, the next restart only has to wait longer. */
     void remember(long brokerEpoch);
 
+    /** The number of changes of the cluster that the broker has counted; 0 if that is unknown. */
+    long progress();
+
+    /** Best effort. A number that is too low can only hide that ZooKeeper was restored. May block on the disk. */
+    void rememberProgress(long count);
+
     /** Remembers nothing. */
     static RegistrationMemory none() {
         return new RegistrationMemory() {
@@ -23,6 +29,16 @@ public interface RegistrationMemory {
 
             @Override
             public void remember(long brokerEpoch) {
+                // There is nowhere to keep it.
+            }
+
+            @Override
+            public long progress() {
+                return 0;
+            }
+
+            @Override
+            public void rememberProgress(long count) {
                 // There is nowhere to keep it.
             }
         };

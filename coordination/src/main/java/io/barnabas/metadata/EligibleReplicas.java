@@ -43,6 +43,20 @@ public record EligibleReplicas(
         return candidates.stream().filter(id -> !uncounted.contains(id)).toList();
     }
 
+    /**
+     * For a partition whose state is from a backup of ZooKeeper. Its last leader and its minimum are unknown, and any replica
+     * may be the most complete. A majority of them has to answer.
+     */
+    public static EligibleReplicas afterRestore(List<Integer> replicas, List<Integer> uncounted) {
+        return new EligibleReplicas(
+                LeaderAndIsr.NO_LEADER, replicas.size() / 2 + 1, 0, List.of(), replicas, uncounted, false);
+    }
+
+    /** See {@link #afterRestore}. */
+    public boolean isRestored() {
+        return leader == LeaderAndIsr.NO_LEADER;
+    }
+
     /** The replicas among which a complete one is, unless as many as {@link #minIsr} have lost data. In assignment order. */
     public List<Integer> candidates(List<Integer> replicas, List<Integer> isr) {
         return replicas.stream()

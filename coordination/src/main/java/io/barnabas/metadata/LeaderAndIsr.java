@@ -61,6 +61,10 @@ public record LeaderAndIsr(
         return newLeaderAndIsr(leader, isr);
     }
 
+    public LeaderAndIsr withLeaderEpoch(int newLeaderEpoch) {
+        return new LeaderAndIsr(leader, newLeaderEpoch, isr, leaderRecoveryState, partitionEpoch);
+    }
+
     public boolean hasLeader() {
         return leader >= 0;
     }

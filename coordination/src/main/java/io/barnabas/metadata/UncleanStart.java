@@ -20,6 +20,12 @@ public record UncleanStart(
         int lastMinIsr,
         Set<TopicPartition> intact,
         @Nullable Set<TopicPartition> found) {
+    /** The name of the mark that ZooKeeper was restored from a backup. It concerns the replicas of all brokers. */
+    public static final String RESTORE = "restore";
+
+    public boolean isRestore() {
+        return name.equals(RESTORE);
+    }
 
     /** Whether a replica that is not intact begins empty, or with an old copy of its log. */
     public boolean lacksLog(TopicPartition partition) {

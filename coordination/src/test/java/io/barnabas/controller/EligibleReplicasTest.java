@@ -12,6 +12,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
+import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.metadata.UncleanStart;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -578,5 +579,61 @@ class EligibleReplicasTest {
         transcript.alter(T0, 1, leaderEpoch, partitionEpoch, ALL);
 
         assertEquals("leader=1 isr=[1, 2]", state());
+    }
+
+    private void startAfterRestore(int id) {
+        start(id, List.of(new UncleanStart(UncleanStart.RESTORE, -1, nextEpoch, 1, Set.of(), null)));
+    }
+
+    @Test
+    void shouldElectTheMostCompleteLogAboveAllEpochsAfterARestore() {
+        // Given: nothing is promised, and the backup names a leader that has fallen behind
+        setOnTopic(1, 0);
+        begin();
+        stop(2, 3);
+
+        // When
+        startAfterRestore(2);
+        startClean(3);
+        assertFalse(now().hasLeader());
+        report(new LogEnd(1, 0, 100), new LogEnd(2, 2_000_007, 300), new LogEnd(3, 2_000_007, 200));
+
+        // Then
+        assertEquals("leader=2 isr=[2]", state());
+        assertEquals(3_000_000, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldNeedAMajorityOfTheReplicasAfterARestore() {
+        // Given
+        begin();
+        stop(3, 2, 1);
+        startAfterRestore(3);
+        assertEquals(List.of(), asked());
+        startClean(2);
+
+        // When
+        var logs = reports(new LogEnd(2, 9, 300), new LogEnd(3, 0, 100));
+        transcript.on(new ControllerEvent.LogsReported(logs, Set.of(T0)));
+
+        // Then
+        assertEquals(2, now().leader());
+        assertEquals(2_000_000, now().leaderEpoch());
+    }
+
+    @Test
+    void shouldKeepTheWritesOfALeaderThatDidNotNoticeTheRestore() {
+        // Given
+        begin();
+        stop(2, 3);
+        startAfterRestore(2);
+        startClean(3);
+
+        // When
+        report(new LogEnd(1, RestoredEpochs.FORKED, 107), new LogEnd(2, 9, 300), new LogEnd(3, 9, 300));
+
+        // Then
+        assertEquals(1, now().leader());
+        assertTrue(RestoredEpochs.followsFork(now().leaderEpoch()));
     }
 }

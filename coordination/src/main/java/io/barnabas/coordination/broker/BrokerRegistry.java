@@ -53,6 +53,7 @@ final class BrokerRegistry {
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
     private final ScheduledExecutorService timer;
+    private final BrokerProgress progress;
     private volatile long brokerEpoch = BrokerRegistration.NO_EPOCH;
     private volatile long lastOwnEpoch = BrokerRegistration.NO_EPOCH;
     private volatile @Nullable BrokerStart start;
@@ -63,6 +64,11 @@ final class BrokerRegistry {
         this.store = store;
         this.environment = environment;
         this.timer = timer;
+        this.progress = new BrokerProgress(store, environment);
+    }
+
+    BrokerProgress progress() {
+        return progress;
     }
 
     long brokerEpoch() {
@@ -152,6 +158,9 @@ final class BrokerRegistry {
         boolean first = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
         return Futures.createMissing(store, StartZNodes.FOLDERS)
                 .thenCompose(nothing -> StartZNodes.writes(store, registration.id(), requireNonNull(start), first))
+                .thenCompose(published -> first
+                        ? progress.writesAtStart(registration.id(), published)
+                        : CompletableFuture.completedFuture(published))
                 .thenCompose(published -> {
                     List<Write> writes = new ArrayList<>(before);
                     writes.addAll(published);

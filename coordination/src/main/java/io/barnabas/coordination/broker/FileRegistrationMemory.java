@@ -9,21 +9,43 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A file with one number. Put it into a log directory whose lock this process holds. */
+/** Two files with one number each. Put them into a log directory whose lock this process holds. */
 public final class FileRegistrationMemory implements RegistrationMemory {
     /** Name of the file; Apache's broker leaves files it does not know alone. */
     public static final String FILE_NAME = ".broker_epoch";
 
+    private static final String PROGRESS_FILE_NAME = ".broker_progress";
     private static final Logger LOG = LoggerFactory.getLogger(FileRegistrationMemory.class);
 
-    private final Path file;
+    private final Path epochFile;
+    private final Path progressFile;
 
     public FileRegistrationMemory(Path logDir) {
-        this.file = logDir.resolve(FILE_NAME);
+        this.epochFile = logDir.resolve(FILE_NAME);
+        this.progressFile = logDir.resolve(PROGRESS_FILE_NAME);
     }
 
     @Override
     public OptionalLong lastBrokerEpoch() {
+        return read(epochFile);
+    }
+
+    @Override
+    public void remember(long brokerEpoch) {
+        write(epochFile, brokerEpoch);
+    }
+
+    @Override
+    public long progress() {
+        return read(progressFile).orElse(0);
+    }
+
+    @Override
+    public void rememberProgress(long count) {
+        write(progressFile, count);
+    }
+
+    private static OptionalLong read(Path file) {
         try {
             return Files.exists(file)
                     ? OptionalLong.of(Long.parseLong(Files.readString(file).strip()))
@@ -34,11 +56,10 @@ public final class FileRegistrationMemory implements RegistrationMemory {
         }
     }
 
-    @Override
-    public void remember(long brokerEpoch) {
-        Path temporary = file.resolveSibling(FILE_NAME + ".tmp");
+    private static void write(Path file, long number) {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
-            Files.writeString(temporary, brokerEpoch + "\n");
+            Files.writeString(temporary, number + "\n");
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.debug("{} cannot be written", file, e);

@@ -8,6 +8,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.CleanStopZNode;
+import io.barnabas.coordination.znode.ProgressZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -22,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 /** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
 final class StartZNodes {
     /** Folders to make sure of, parents first. */
-    static final List<String> FOLDERS =
-            List.of("/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT);
+    static final List<String> FOLDERS = List.of(
+            "/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT, ProgressZNode.PARENT);
 
     private StartZNodes() {}
 

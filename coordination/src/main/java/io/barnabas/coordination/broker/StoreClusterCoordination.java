@@ -164,6 +164,19 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
+    public void recordProgress() {
+        // Without a registration, the counter may belong to another process.
+        if (!closed && registry.brokerEpoch() != BrokerRegistration.NO_EPOCH) {
+            registry.progress().advance();
+        }
+    }
+
+    @Override
+    public boolean isRestored() {
+        return registry.progress().isRestored();
+    }
+
+    @Override
     public long brokerEpoch() {
         return registry.brokerEpoch();
     }
@@ -247,7 +260,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
     @Override
     public ProducerIdAllocator producerIdAllocator(int brokerId) {
-        return new StoreProducerIdAllocator(store, brokerId, List.of());
+        return new StoreProducerIdAllocator(store, brokerId, List.of(), this::recordProgress);
     }
 
     @Override
@@ -329,6 +342,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         }
         store.close();
         timer.shutdown();
+        registry.progress().close();
         toDetector(FailureDetector::close);
     }
 

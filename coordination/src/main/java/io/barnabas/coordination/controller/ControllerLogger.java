@@ -43,6 +43,12 @@ final class ControllerLogger {
             LOG.info("{}Sending the full state to brokers {}", prefix, list(e.brokers()));
         } else if (event instanceof ControllerEvent.BrokerChange e) {
             onBrokers(prefix, e.liveBrokers(), known.liveOrShuttingDownBrokers());
+        } else if (event instanceof ControllerEvent.UncleanStarts e
+                && e.starts().stream().anyMatch(UncleanStart::isRestore)) {
+            LOG.warn(
+                    "{}ZooKeeper was restored from a backup. Each partition gets a leader when its replicas have"
+                            + " reported their logs. A majority is enough after a wait",
+                    prefix);
         } else if (event instanceof ControllerEvent.UncleanStarts e) {
             LOG.info(
                     "{}Brokers that have started after an unclean shutdown or with an empty log directory: {}",

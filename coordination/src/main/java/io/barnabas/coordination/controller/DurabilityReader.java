@@ -85,7 +85,8 @@ final class DurabilityReader {
     CompletableFuture<BrokerStarts> readStarts(Collection<Integer> brokerIds, List<BrokerRegistration> live) {
         var marks = children(UncleanStartZNode.PARENT)
                 .thenApply(names -> names.stream()
-                        .filter(name -> UncleanStartZNode.brokerId(name).isPresent())
+                        .filter(name -> name.equals(UncleanStart.RESTORE)
+                                || UncleanStartZNode.brokerId(name).isPresent())
                         .toList())
                 .thenCompose(names -> read(names, UncleanStartZNode::path));
         return read(brokerIds, BrokerProfileZNode::path)
@@ -117,6 +118,10 @@ final class DurabilityReader {
 
     private static List<UncleanStart> uncleanStarts(Map<String, Node> marks) {
         List<UncleanStart> starts = new ArrayList<>();
+        Node restore = marks.get(UncleanStart.RESTORE);
+        if (restore != null) {
+            starts.add(new UncleanStart(UncleanStart.RESTORE, -1, restore.stat().czxid(), 1, Set.of(), null));
+        }
         marks.forEach((name, node) -> UncleanStartZNode.brokerId(name).ifPresent(broker -> {
             long epoch = node.stat().czxid();
             starts.add(Unreadable.skip(() -> UncleanStartZNode.decode(name, broker, epoch, node.data()))

@@ -26,12 +26,19 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
     /** The fencing check that starts a controller's transactions. Empty for a broker that allocates its blocks itself. */
     private final List<Write> fence;
 
+    private final Runnable onAllocated;
     private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();
     private @Nullable ProducerIdBlock block;
     private long next;
     private boolean allocating;
 
     public StoreProducerIdAllocator(MetadataStore store, int brokerId, List<Write> fence) {
+        this(store, brokerId, fence, () -> {});
+    }
+
+    /** @param onAllocated called for each block that was taken */
+    public StoreProducerIdAllocator(MetadataStore store, int brokerId, List<Write> fence, Runnable onAllocated) {
+        this.onAllocated = onAllocated;
         this.store = store;
         this.brokerId = brokerId;
         this.fence = List.copyOf(fence);
@@ -112,6 +119,7 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
         return store.multi(writes)
                 .handle((results, thrown) -> {
                     if (thrown == null) {
+                        onAllocated.run();
                         return CompletableFuture.completedFuture(mine);
                     }
                     Code code = MetadataStoreException.codeOf(thrown);

@@ -75,6 +75,7 @@ abstract class ClusterCoordinationContract {
 
     static final class Memory implements RegistrationMemory {
         volatile long epoch = -1;
+        volatile long progress;
 
         @Override
         public OptionalLong lastBrokerEpoch() {
@@ -84,6 +85,16 @@ abstract class ClusterCoordinationContract {
         @Override
         public void remember(long brokerEpoch) {
             epoch = brokerEpoch;
+        }
+
+        @Override
+        public long progress() {
+            return progress;
+        }
+
+        @Override
+        public void rememberProgress(long count) {
+            progress = count;
         }
     }
 

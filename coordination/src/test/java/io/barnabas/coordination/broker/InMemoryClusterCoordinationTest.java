@@ -13,7 +13,9 @@ import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.znode.ProgressZNode;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -195,5 +197,40 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
 
         // Then
         assertFalse(controller.isActive());
+    }
+
+    @Test
+    void shouldReportARestoreOnceAndSkipTheIssuedProducerIds() {
+        // Given: two brokers that have seen a change, and counters from before it
+        MetadataStore store = connect();
+        List<Memory> disks = List.of(new Memory(), new Memory());
+        for (int id = 0; id < 2; id++) {
+            Memory disk = disks.get(id);
+            ClusterCoordination before = register(id, disk);
+            before.recordProgress();
+            Await.until("counted", () -> disk.progress > 0);
+            before.close();
+            ClusterCoordination restarted = register(id, disk);
+            assertFalse(restarted.isRestored());
+            restarted.close();
+            Await.value(store.multi(
+                    List.of(Write.setData(ProgressZNode.path(id), ProgressZNode.encode(0), MetadataStore.ANY_VERSION))));
+        }
+
+        // When: a controller has acted on the first one's mark before the second one returns
+        ClusterCoordination first = register(0, disks.get(0));
+        Await.value(store.multi(List.of(Write.delete("/barnabas/unclean_starts/restore", MetadataStore.ANY_VERSION))));
+        ClusterCoordination late = register(1, disks.get(1));
+
+        // Then
+        assertTrue(first.isRestored() && late.isRestored());
+        assertEquals(List.of(), Await.value(store.children("/barnabas/unclean_starts")));
+        assertTrue(Await.value(late.producerIdAllocator(1).nextProducerId()) > 1_000_000_000_000L);
+    }
+
+    private ClusterCoordination register(int id, Memory disk) {
+        ClusterCoordination cluster = join(connect(), disk);
+        Await.value(cluster.registerBroker(broker(id), CLEAN));
+        return cluster;
     }
 }

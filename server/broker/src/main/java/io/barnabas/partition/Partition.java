@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
@@ -46,6 +47,12 @@ public final class Partition {
     private volatile PartitionLog log;
     /** The time at which this broker took over from another leader; NEVER once that no longer matters. */
     private long takenOverMs = NEVER;
+
+    /** Where the log ended when this process first gave it a role; -1 before. */
+    private long firstEndOffset = -1;
+
+    /** Whether the log has grown under a ZooKeeper that nobody knew to be restored, until there is a leader again. */
+    private volatile boolean forked;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);
 
@@ -123,7 +130,7 @@ public final class Partition {
         if (current.isNewerThan(leaderAndIsr.leaderEpoch(), leaderAndIsr.partitionEpoch())) {
             return false;
         }
-        log = newLog;
+        takeLog(newLog, leaderAndIsr);
         Leader next;
         if (current instanceof Leader leader && leader.leaderEpoch() == leaderAndIsr.leaderEpoch()) {
             next = leader.with(leaderAndIsr);
@@ -150,9 +157,19 @@ public final class Partition {
         if (current.isNewerThan(leaderAndIsr.leaderEpoch(), leaderAndIsr.partitionEpoch())) {
             return false;
         }
-        log = newLog;
+        takeLog(newLog, leaderAndIsr);
         state = current.toFollower(leaderAndIsr);
         return true;
+    }
+
+    private void takeLog(PartitionLog newLog, LeaderAndIsrState next) {
+        log = newLog;
+        if (firstEndOffset < 0) {
+            firstEndOffset = newLog.logEndOffset();
+        }
+        boolean grownBeforeJump = RestoredEpochs.isJump(state.leaderEpoch(), next.leaderEpoch())
+                && newLog.logEndOffset() != firstEndOffset;
+        forked = next.leaderId() < 0 && (forked || grownBeforeJump);
     }
 
     /**
@@ -342,6 +359,9 @@ public final class Partition {
     public EpochEndOffset logEnd(int currentLeaderEpoch) {
         PartitionLog current = readableLog(currentLeaderEpoch, false);
         long end = current.logEndOffset();
+        if (forked) {
+            return new EpochEndOffset(RestoredEpochs.FORKED, end);
+        }
         return new EpochEndOffset(end > current.logStartOffset() ? current.epochForOffset(end - 1) : -1, end);
     }
 

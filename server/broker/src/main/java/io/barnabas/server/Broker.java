@@ -312,6 +312,8 @@ public final class Broker {
         if (MasterKeyConfig.of(config).encrypts()) {
             offered.add(EncryptionRules.FEATURE);
         }
+        metadataCache.addListener((image, delta) -> ports.coordination().recordProgress());
+        replicaManager.setRestored(ports.coordination()::isRestored);
         return ports.coordination().registerBroker(registration, new BrokerStart(fileMinIsr, dirs, offered));
     }
 

@@ -11,6 +11,7 @@ import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicErro
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.partition.Follower;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.LeaderAndIsrState;
@@ -21,6 +22,7 @@ import io.barnabas.storage.log.PartitionLog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,11 @@ final class LeaderAndIsrApplier {
     private final ReplicaFetchers fetchers;
     private final AwaitedFollowers awaitedFollowers;
     private final Function<TopicPartition, HostedPartition> newPartition;
+
+    /** The replicas that have had a leader since ZooKeeper was restored. */
+    private final Set<TopicPartition> ledSinceRestore = new HashSet<>();
+
+    private volatile BooleanSupplier restored = () -> false;
 
     /** The controller that sent a request. */
     record Controller(int id, int epoch) {
@@ -60,6 +67,10 @@ final class LeaderAndIsrApplier {
         this.fetchers = fetchers;
         this.awaitedFollowers = awaitedFollowers;
         this.newPartition = newPartition;
+    }
+
+    void setRestored(BooleanSupplier isRestored) {
+        restored = isRestored;
     }
 
     /** Applies a request whose epochs have been checked. */
@@ -255,6 +266,7 @@ final class LeaderAndIsrApplier {
             if (!topicId.equals(Uuid.ZERO_UUID)) {
                 hosted.onTopicId(topicId);
             }
+            setAsideIfForked(partition.topicPartition(), log, leaderAndIsr);
             hosted.owner().executeAndWait(() -> {
                 if (leaderAndIsr.leaderId() == brokerId) {
                     partition.makeLeader(leaderAndIsr, log);
@@ -279,5 +291,17 @@ final class LeaderAndIsrApplier {
             hosted.onRoleChange();
         }
         return Errors.NONE;
+    }
+
+    /** After a fork, epochs do not show where this log and the leader's diverge. So none of it is kept in the replica. */
+    private void setAsideIfForked(TopicPartition tp, PartitionLog log, LeaderAndIsrState next) {
+        if (!restored.getAsBoolean() || next.leaderId() < 0 || ledSinceRestore.contains(tp)) {
+            return;
+        }
+        if (RestoredEpochs.followsFork(next.leaderEpoch()) && !next.isr().contains(brokerId)) {
+            log.doubtTail();
+            log.setAsideFrom(log.logStartOffset());
+        }
+        ledSinceRestore.add(tp);
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -166,6 +167,11 @@ public final class ReplicaManager {
      */
     public synchronized Errors onLogSettled(TopicPartition tp) {
         return leaderAndIsrApplier.onLogSettled(tp);
+    }
+
+    /** @param restored tells whether ZooKeeper was restored from a backup since this broker's last run */
+    public void setRestored(BooleanSupplier restored) {
+        leaderAndIsrApplier.setRestored(restored);
     }
 
     /**

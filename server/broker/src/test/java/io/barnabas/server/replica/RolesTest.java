@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.RestoredEpochs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +78,24 @@ class RolesTest {
 
         // Then
         assertTrue(broker.log(0).isTailInDoubt());
+    }
+
+    @Test
+    void shouldReportAForkOnlyForALogThatHasGrownBeforeARestoreWasNoticed() {
+        // Given
+        broker.lead(List.of(0), 0, 1);
+        broker.produce(1, 0);
+        int epoch = RestoredEpochs.ofComparison(0);
+
+        // When
+        tell(-1, epoch, List.of(0), 0);
+        tell(-1, epoch, List.of(0), 1);
+
+        // Then
+        assertEquals(
+                RestoredEpochs.FORKED,
+                broker.manager.partition("orders", 0).logEnd(epoch).epoch());
+        assertEquals(-1, broker.manager.partition("orders", 1).logEnd(epoch).epoch());
     }
 
     private Errors tell(int leader, int leaderEpoch, List<Integer> isr, int partition) {

@@ -28,6 +28,7 @@ public final class SimDisk implements RegistrationMemory {
     private final Map<TopicPartition, LogFiles> logs = new LinkedHashMap<>();
     private final Set<TopicPartition> hitByErrors = new HashSet<>();
     private long rememberedEpoch = -1;
+    private long progress;
     private int errorsToThrow;
 
     /** @param time gives files their modification times */
@@ -132,6 +133,7 @@ public final class SimDisk implements RegistrationMemory {
     public void wipe() {
         volumes.values().forEach(SimVolume::wipe);
         rememberedEpoch = -1;
+        progress = 0;
     }
 
     @Override
@@ -142,5 +144,15 @@ public final class SimDisk implements RegistrationMemory {
     @Override
     public void remember(long brokerEpoch) {
         rememberedEpoch = brokerEpoch;
+    }
+
+    @Override
+    public long progress() {
+        return progress;
+    }
+
+    @Override
+    public void rememberProgress(long count) {
+        progress = count;
     }
 }

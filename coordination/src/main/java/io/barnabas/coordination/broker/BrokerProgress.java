@@ -1,0 +1,128 @@
+package io.barnabas.coordination.broker;
+
+import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.store.Futures;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.ProducerIdBlockZNode;
+import io.barnabas.coordination.znode.ProgressZNode;
+import io.barnabas.coordination.znode.UncleanStartZNode;
+import io.barnabas.metadata.ProducerIdBlock;
+import io.barnabas.metadata.UncleanStart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices at the start that ZooKeeper was restored from a backup. The broker counts the changes of the cluster that it sees,
+ * first in a znode and then on its disk. So only a restore leaves the disk ahead. Epochs and zxids cannot show that, because
+ * the restored cluster reaches them again.
+ */
+final class BrokerProgress {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
+
+    private final MetadataStore store;
+    private final CoordinationEnvironment environment;
+    private final ExecutorService disk;
+    private final AtomicLong count = new AtomicLong();
+    private final AtomicInteger unwritten = new AtomicInteger();
+    private volatile int brokerId;
+    private volatile boolean restored;
+
+    BrokerProgress(MetadataStore store, CoordinationEnvironment environment) {
+        this.store = store;
+        this.environment = environment;
+        this.disk = environment.threads().loop("progress-writer");
+    }
+
+    /** Adds to the other writes in the transaction of this process's first registration. */
+    CompletableFuture<List<Write>> writesAtStart(int id, List<Write> others) {
+        brokerId = id;
+        List<String> paths = List.of(
+                ProgressZNode.path(id),
+                ProgressZNode.RESTORE,
+                UncleanStartZNode.path(UncleanStart.RESTORE),
+                ProducerIdBlockZNode.PATH);
+        long remembered = environment.memory().progress();
+        return store.getAll(paths).thenApply(nodes -> {
+            Optional<Node> own = nodes.get(0);
+            long stored = own.flatMap(node -> Unreadable.skip(() -> ProgressZNode.decode(id, node.data())))
+                    .orElse(remembered);
+            count.set(Math.max(stored, remembered));
+            List<Write> writes = new ArrayList<>(others);
+            writes.add(put(paths.get(0), own, ProgressZNode.encode(count.get())));
+            if (stored >= remembered) {
+                return writes;
+            }
+            restored = true;
+            LOG.warn("ZooKeeper is older than the logs of broker {}, so it was restored from a backup. Leaders are elected"
+                    + " by comparing logs, and records that a leader lacks are set aside. That needs a Barnabas"
+                    + " controller, and partitions with a replica on Apache Kafka are not repaired", id);
+            long lastWritten = own.orElseThrow().stat().mzxid();
+            // Only the first broker reports it: a late one must not depose the leaders again.
+            if (nodes.get(1).filter(node -> node.stat().mzxid() > lastWritten).isEmpty()) {
+                writes.add(put(paths.get(1), nodes.get(1), new byte[0]));
+                nodes.get(2).ifPresent(mark -> writes.add(Write.delete(paths.get(2), MetadataStore.ANY_VERSION)));
+                writes.add(Write.create(paths.get(2), null));
+                writes.add(put(paths.get(3), nodes.get(3), ProducerIdBlockZNode.encode(skippedIds(nodes.get(3)))));
+            }
+            return writes;
+        });
+    }
+
+    /**
+     * A block above all ids that were issued, also those in logs that are offline. The clock keeps apart two restores of the
+     * same backup.
+     */
+    private ProducerIdBlock skippedIds(Optional<Node> node) {
+        long last = node.flatMap(found -> ProducerIdBlockZNode.decode(found.data()))
+                .map(ProducerIdBlock::lastProducerId)
+                .orElse(-1L);
+        long first = Math.max(last + 1 + 1_000_000_000_000L, environment.time().milliseconds() * 1_000);
+        return new ProducerIdBlock(brokerId, first, first + ProducerIdBlock.BLOCK_SIZE - 1);
+    }
+
+    private static Write put(String path, Optional<Node> present, byte[] data) {
+        return present.map(node -> Write.setData(path, data, node.stat().version()))
+                .orElseGet(() -> Write.create(path, data));
+    }
+
+    boolean isRestored() {
+        return restored;
+    }
+
+    /** Counts a change. One write is open at a time, and the next one stands for all changes since. */
+    void advance() {
+        if (unwritten.getAndIncrement() == 0) {
+            write();
+        }
+    }
+
+    private void write() {
+        int covered = unwritten.get();
+        long next = count.incrementAndGet();
+        Write write = Write.setData(ProgressZNode.path(brokerId), ProgressZNode.encode(next), MetadataStore.ANY_VERSION);
+        store.multi(List.of(write))
+                .thenRunAsync(() -> environment.memory().rememberProgress(next), disk)
+                .whenComplete((nothing, thrown) -> {
+                    if (thrown != null) {
+                        LOG.debug("Could not count a change. The next one makes up for it", Futures.cause(thrown));
+                    }
+                    if (unwritten.addAndGet(-covered) > 0) {
+                        write();
+                    }
+                });
+    }
+
+    void close() {
+        disk.shutdown();
+    }
+}
