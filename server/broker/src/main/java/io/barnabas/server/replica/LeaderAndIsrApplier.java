@@ -38,6 +38,7 @@ final class LeaderAndIsrApplier {
     private final WaitingRoles waiting;
     private final ReplicaFetchers fetchers;
     private final AwaitedFollowers awaitedFollowers;
+    private final DamagedReplicas damaged;
     private final Function<TopicPartition, HostedPartition> newPartition;
 
     /** The replicas that have had a leader since ZooKeeper was restored. */
@@ -59,6 +60,7 @@ final class LeaderAndIsrApplier {
             WaitingRoles waiting,
             ReplicaFetchers fetchers,
             AwaitedFollowers awaitedFollowers,
+            DamagedReplicas damaged,
             Function<TopicPartition, HostedPartition> newPartition) {
         this.brokerId = brokerId;
         this.partitions = partitions;
@@ -66,6 +68,7 @@ final class LeaderAndIsrApplier {
         this.waiting = waiting;
         this.fetchers = fetchers;
         this.awaitedFollowers = awaitedFollowers;
+        this.damaged = damaged;
         this.newPartition = newPartition;
     }
 
@@ -261,7 +264,8 @@ final class LeaderAndIsrApplier {
     private Errors changeRole(HostedPartition hosted, Uuid topicId, boolean isNew, LeaderAndIsrState leaderAndIsr) {
         Partition partition = hosted.partition();
         try {
-            PartitionLog log = logs.getOrCreate(partition.topicPartition(), topicId, isNew);
+            PartitionLog log = damaged.logFor(
+                    hosted, topicId, leaderAndIsr, logs.getOrCreate(partition.topicPartition(), topicId, isNew));
             log.setRetentionListener(hosted::onFetchChange);
             if (!topicId.equals(Uuid.ZERO_UUID)) {
                 hosted.onTopicId(topicId);

@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
@@ -127,6 +128,11 @@ public class LogManagerLogs implements PartitionLogs {
                     LOG.info("Copying {} anew, because its old log may have missed an erasure", topicPartition);
                     delete(topicPartition);
                 });
+    }
+
+    @Override
+    public Optional<LogRepair> repair(TopicPartition topicPartition) {
+        return logManager.getLog(topicPartition).map(UnifiedLog::repair);
     }
 
     @Override

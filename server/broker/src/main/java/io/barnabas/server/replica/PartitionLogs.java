@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.LogDirAtStart;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,11 @@ public interface PartitionLogs {
      * @param inSync the number of in-sync replicas, which this broker is not among
      */
     default void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {}
+
+    /** Tells which records the partition's log lacks. Empty if there is no log. It does not access the disk. */
+    default Optional<LogRepair> repair(TopicPartition topicPartition) {
+        return Optional.empty();
+    }
 
     /** The topic was deleted: data that {@link #prepare} has read for it is invalid. */
     void forget(String topic);

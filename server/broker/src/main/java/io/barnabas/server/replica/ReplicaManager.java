@@ -115,6 +115,7 @@ public final class ReplicaManager {
                 waitingRoles,
                 peers.fetchers(),
                 awaitedFollowers,
+                new DamagedReplicas(config.brokerId(), logs, peers.fetchers(), nowMs),
                 tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waitingRoles, peers.fetchers());
     }

@@ -1,6 +1,7 @@
 package io.barnabas.storage.file;
 
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -10,6 +11,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -56,6 +58,14 @@ public final class PlatformFiles {
                         }
                         : rename,
                 WINDOWS);
+    }
+
+    /** Whether an operation has failed because a file or its directory does not exist. */
+    public static boolean isMissing(IOException failure) {
+        // Only resize() throws the second one, and also for other reasons.
+        return failure instanceof NoSuchFileException
+                || (failure instanceof FileNotFoundException
+                        && String.valueOf(failure.getMessage()).contains("No such file"));
     }
 
     public static void deleteIfExists(Path file) throws IOException {

@@ -28,6 +28,7 @@ final class LocalLog {
     private final LogContext context;
     private final LogSegments segments;
     private final RollMarks marks;
+    private final LogGaps gaps;
     private final Object directoryLock = new Object();
     private volatile Path directory;
     private volatile LogConfig config;
@@ -49,6 +50,7 @@ final class LocalLog {
         this.directory = directory;
         this.config = config;
         this.segments = segments;
+        this.gaps = new LogGaps(segments);
         this.lastFlushedTime = context.time().milliseconds();
     }
 
@@ -58,6 +60,10 @@ final class LocalLog {
 
     LogSegments segments() {
         return segments;
+    }
+
+    LogGaps gaps() {
+        return gaps;
     }
 
     Path directory() {

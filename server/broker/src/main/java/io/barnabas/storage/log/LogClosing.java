@@ -50,6 +50,7 @@ final class LogClosing {
         List<Callable<Void>> jobs = new ArrayList<>(open.size());
         for (UnifiedLog log : open) {
             jobs.add(() -> {
+                log.checkFiles();
                 log.flush();
                 boolean forced = log.recoveryPoint() >= log.logEndOffset();
                 log.close();

@@ -76,7 +76,9 @@ final class LogDeleter {
         try {
             PlatformFiles.rename(from, to);
         } catch (IOException e) {
-            dir.failed("Error while renaming dir for " + tp, e);
+            if (!dir.isOnlyFileMissing(from, e)) {
+                dir.failed("Error while renaming dir for " + tp, e);
+            }
             return;
         }
         LOG.info("Log for partition {} is renamed to {} and is scheduled for deletion", tp, to);

@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class LogDir implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
     private static final String LOCK_FILE = ".lock";
+    private static final int MAX_GAP_PAUSE_TICKS = 256;
 
     /** Another broker uses the directory. */
     static final class InUseException extends IOException {
@@ -47,6 +51,10 @@ public final class LogDir implements AutoCloseable {
 
     private final StrayDirs strays = new StrayDirs();
     private final AtomicBoolean offline = new AtomicBoolean();
+
+    /** The calls of {@link #isGapReportDue} since a log got a gap; -1 while no log has one. */
+    private final AtomicLong gapTicks = new AtomicLong(-1);
+
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile LogKeys keys;
     private FileChannel lockChannel;
@@ -147,6 +155,33 @@ public final class LogDir implements AutoCloseable {
                     + ". Another broker has this directory open. "
                     + "Stop that broker first, or set log.dirs to another directory.");
         }
+    }
+
+    /** Whether a file or the directory of one log is missing, while this directory is there. An unmounted volume lacks the lock file. */
+    boolean isOnlyFileMissing(Path logDirectory, IOException failure) {
+        return PlatformFiles.isMissing(failure)
+                && (Files.isDirectory(logDirectory) || Files.exists(path.resolve(LOCK_FILE)));
+    }
+
+    /** A log in this directory lacks segments. */
+    void onGap() {
+        gapTicks.set(0);
+    }
+
+    /**
+     * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last
+     * one. Call it once a second: the pauses double, up to four minutes.
+     */
+    boolean isGapReportDue(BooleanSupplier hasGaps) {
+        long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);
+        if (ticks <= 0 || (Long.bitCount(ticks) > 1 && ticks % MAX_GAP_PAUSE_TICKS != 0)) {
+            return false;
+        }
+        if (hasGaps.getAsBoolean()) {
+            return true;
+        }
+        gapTicks.compareAndSet(ticks, -1);
+        return false;
     }
 
     /** Records that the disk has failed or is full. Returns the exception that the caller must throw. */

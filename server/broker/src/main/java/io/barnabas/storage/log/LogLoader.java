@@ -45,6 +45,7 @@ final class LogLoader {
     private final String ident;
     private final LogSegments segments = new LogSegments();
     private final BooleanSupplier cancelled;
+    private List<String> names;
     private Set<Long> unindexed;
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
@@ -93,7 +94,7 @@ final class LogLoader {
     void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
-        List<String> names = LogFileNames.list(directory);
+        names = LogFileNames.list(directory);
         LogKeys keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit.
         key = names.contains(TopicKeyFile.NAME) ? keys.open(context, directory) : null;
@@ -140,7 +141,7 @@ final class LogLoader {
                 .snapshots()
                 .removeStray(segments.all().stream().map(LogSegment::baseOffset).toList());
         producers.rebuild(segments, logEndOffset);
-        return assemble(logStartOffset, logEndOffset);
+        return assemble(logEndOffset);
     }
 
     /** Closes what is open after a load that failed or was cancelled. */
@@ -150,9 +151,12 @@ final class LogLoader {
         }
     }
 
-    private UnifiedLog assemble(long logStartOffset, long logEndOffset) throws IOException {
+    private UnifiedLog assemble(long logEndOffset) throws IOException {
         LocalLog local = new LocalLog(context, directory, config, segments, marks);
         local.useKey(key);
+        local.gaps().load(directory, names);
+        long logStartOffset = Math.max(checkpoint.logStartOffset(), local.gaps().firstOffset());
+        local.gaps().removeBelow(directory, logStartOffset);
         marks.removeAbove(directory, logEndOffset);
         local.updateLogEndOffset(logEndOffset);
         local.noteUnflushed(recovery.unflushedBytes());
@@ -162,6 +166,7 @@ final class LogLoader {
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
         UnifiedLog log = new UnifiedLog(local, epochs, producers, logStartOffset);
         log.updateHighWatermark(Math.min(checkpoint.highWatermark(), logEndOffset));
+        log.repair().onLoaded(names);
         return log;
     }
 
@@ -193,6 +198,12 @@ final class LogLoader {
                     LogSegment.create(directory, checkpoint.logStartOffset(), LocalLog.segmentConfig(config, context)));
         }
         segments.replaceAll(found);
+        for (String name : names) {
+            if (name.endsWith(LogFileNames.TXN_INDEX) && baseOffsets.contains(LogFileNames.offset(name))) {
+                // Otherwise its removal would go unnoticed, and aborted records would be served as committed.
+                segments.floor(LogFileNames.offset(name)).txnIndex().entries();
+            }
+        }
         Set<Long> unindexed = new HashSet<>(baseOffsets);
         unindexed.removeAll(indexed);
         return unindexed;

@@ -272,10 +272,14 @@ final class LogLoading {
         } catch (LoadPostponedException e) {
             takeOffline(job, e.getMessage());
         } catch (IOException e) {
-            if (!NoSpace.isIn(e)) {
+            LogDir dir = job.directory().dir();
+            if (NoSpace.isIn(e)) {
+                onNoSpace(job, e);
+            } else if (dir.isOnlyFileMissing(dir.path().resolve(LogFileNames.directoryName(tp)), e)) {
+                takeOffline(job, e.toString());
+            } else {
                 throw e;
             }
-            onNoSpace(job, e);
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "Could not load the log of {} in {}. Continuing with the other logs",

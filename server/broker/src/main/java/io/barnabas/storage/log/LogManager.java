@@ -362,6 +362,7 @@ public final class LogManager implements AutoCloseable {
             roomListener.run();
         }
         dirs.lookForRoom();
+        upkeep.reportGaps(logs.values());
     }
 
     private UnifiedLog create(TopicPartition tp) {

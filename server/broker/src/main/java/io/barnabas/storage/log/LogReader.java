@@ -32,6 +32,7 @@ final class LogReader {
             long startOffset, int maxLength, boolean minOneMessage, LogOffsetMetadata limit, boolean abortedTxns)
             throws IOException {
         LogOffsetMetadata end = log.logEndOffset();
+        log.gaps().throwIfAnyBetween(startOffset, startOffset + 1);
         LogSegment segment = log.segments().floor(startOffset);
         if (startOffset > end.messageOffset() || segment == null) {
             throw new ApiException(
@@ -49,6 +50,7 @@ final class LogReader {
                     : segment.size();
             SegmentSlice slice = segment.read(startOffset, maxLength, maxPosition, minOneMessage);
             if (slice != null) {
+                log.gaps().throwIfAnyBetween(startOffset, segment.baseOffset());
                 return found(startOffset, segment, slice, abortedTxns);
             }
             // The offset lies in a gap at the end of this segment: the next one starts above it.
@@ -63,7 +65,9 @@ final class LogReader {
         if (offset >= end.messageOffset()) {
             return end;
         }
-        LogSegment segment = log.segments().floor(offset);
+        // The offset may lie in missing segments at the start.
+        LogSegment segment =
+                log.segments().floor(Math.max(offset, log.segments().first().baseOffset()));
         while (segment != null) {
             FileBatchCursor batch = segment.translateOffset(offset);
             if (batch != null) {
@@ -89,6 +93,10 @@ final class LogReader {
         }
         TimestampAndOffset found =
                 timestamp == OffsetQuery.MAX_TIMESTAMP ? findMaxTimestamp(start) : findByTimestamp(timestamp, start);
+        if (found != null && found.offset() > start) {
+            // The right answer may be in the gap.
+            log.gaps().throwIfAnyBetween(found.offset() - 1, found.offset());
+        }
         return found == null ? TimestampAndOffset.NOT_FOUND : found;
     }
 
@@ -160,8 +168,23 @@ final class LogReader {
                             startOffset, slice.position(), slice.records().sizeInBytes())
                     .orElse(end);
             aborted = abortedTxns(startOffset, bound);
+            if (log.gaps().isAnyBetween(startOffset, Long.MAX_VALUE) && hasTransactions(segment, slice)) {
+                // Their markers may have been in the gap.
+                log.gaps().throwIfAnyBetween(startOffset, log.logEndOffset().messageOffset());
+            }
         }
         return new FetchDataInfo(slice.records(), slice.firstEntryIncomplete(), aborted);
+    }
+
+    private static boolean hasTransactions(LogSegment segment, SegmentSlice slice) throws IOException {
+        FileBatchCursor cursor = segment.batches(slice.position());
+        while (cursor.next()
+                && cursor.position() - slice.position() < slice.records().sizeInBytes()) {
+            if (cursor.header().isTransactional()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static FetchDataInfo empty(boolean abortedTxns) {

@@ -4,10 +4,9 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
-import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -22,6 +21,7 @@ final class LogState {
     final LogReader reader;
     final LogOffsets offsets;
     private volatile boolean closed;
+    private volatile Runnable missingFileListener = () -> {};
     /** Odd while a segment is replaced. */
     private volatile int layout;
 
@@ -63,15 +63,19 @@ final class LogState {
         epochs.truncateFromStart(offset);
         producers.manager().onLogStartOffsetIncremented(offset);
         offsets.moveLogStartOffset(offset);
+        local.gaps().removeBelow(local.directory(), offset);
     }
 
-    /** Replaces segments. The high watermark or the start of an open transaction may lie in them, and have another position now. */
-    void replace(List<LogSegment> replaced, LogSegment replacement) {
+    /** Changes segments. The high watermark or the start of an open transaction may lie in them, and have another position now. */
+    void changeLayout(PlatformFiles.Change change) throws IOException {
         int before = layout;
         layout = before + 1;
-        local.segments().replace(replaced, replacement);
-        offsets.forgetPositions();
-        layout = before + 2;
+        try {
+            change.run();
+        } finally {
+            offsets.forgetPositions();
+            layout = before + 2;
+        }
     }
 
     /** A read without the lock is valid if this number is even before it, and the same after it. */
@@ -96,11 +100,20 @@ final class LogState {
         }
     }
 
-    /** The exception for a failure of the disk, which takes the log directory offline unless the log is closed. */
+    void setMissingFileListener(Runnable listener) {
+        missingFileListener = listener;
+    }
+
+    /** The exception for a failure of the disk. It takes the log directory offline, unless the log is closed or only lacks a file. */
     ApiException failed(String what, IOException cause) {
         if (closed) {
             return new ApiException(
                     Errors.KAFKA_STORAGE_ERROR, "The log for partition " + topicPartition() + " is closed", cause);
+        }
+        if (logDir().isOnlyFileMissing(local.directory(), cause)) {
+            missingFileListener.run();
+            // Like a lack of file descriptors, it has left the log consistent, and the caller can try again.
+            return new DiskFullException(what + ": " + cause.getMessage() + " is missing", cause);
         }
         return logDir().failed(what, cause);
     }

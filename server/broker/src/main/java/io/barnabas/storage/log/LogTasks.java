@@ -39,6 +39,8 @@ final class LogTasks {
     void start(LogManager manager) {
         LOG.info("Starting log cleanup with a period of {} ms.", settings.retentionCheckMs());
         every(settings.retentionCheckMs(), manager::cleanupLogs);
+        // A follower reads no old segments, so nothing else would notice that they are missing.
+        every(settings.retentionCheckMs(), () -> logs.forEach(log -> guarded(log, UnifiedLog::checkFiles)));
         LOG.info("Starting log flusher with a default period of {} ms.", settings.flushCheckMs());
         every(settings.flushCheckMs(), manager::flushDirtyLogs);
         every(settings.flushRecoveryOffsetCheckpointMs(), manager::advanceRecoveryPoints);

@@ -8,6 +8,7 @@ import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /** The id of the topic a log belongs to, in memory and in {@code partition.metadata}. */
 final class LogTopicId {
@@ -42,6 +43,17 @@ final class LogTopicId {
             unflushed = true;
             id = newId;
         }
+    }
+
+    /** Whether the id was written, and its file is not among these names. */
+    boolean isMissing(Set<String> names) {
+        return id != null && !names.contains(PartitionMetadataFile.NAME);
+    }
+
+    /** Writes the file again. */
+    synchronized void restore() throws IOException {
+        file.write(id);
+        unflushed = true;
     }
 
     /** Forces what {@link #assign} wrote to the device. */

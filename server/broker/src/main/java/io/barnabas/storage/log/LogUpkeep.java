@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,6 +103,16 @@ public final class LogUpkeep {
         boolean loaded = loading != null && loading.retryPostponed();
         if ((hasMasterKey && keys().forgetRefused()) || loaded) {
             askForRoles.run();
+        }
+    }
+
+    /** Asks the controller for the roles while some of these logs lack records. Call it once a second. */
+    void reportGaps(Collection<UnifiedLog> logs) {
+        for (LogDir dir : dirs.online()) {
+            if (dir.isGapReportDue(
+                    () -> logs.stream().map(UnifiedLog::repair).anyMatch(log -> log.hasGaps() || log.isIncomplete()))) {
+                askForRoles.run();
+            }
         }
     }
 

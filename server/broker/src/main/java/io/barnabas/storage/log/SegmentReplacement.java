@@ -119,7 +119,7 @@ public final class SegmentReplacement implements AutoCloseable {
                         "Retention has removed segments of " + log.topicPartition() + " that were being cleaned");
             }
             exchangeFiles(cleaned, replaced);
-            log.replace(replaced, cleaned);
+            log.changeLayout(() -> local.segments().replace(replaced, cleaned));
             inProgress = null;
             deleter.deleteMarked(replaced, replaced.subList(1, replaced.size()));
         } catch (IOException e) {

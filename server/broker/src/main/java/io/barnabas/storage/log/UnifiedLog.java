@@ -54,6 +54,7 @@ public final class UnifiedLog implements PartitionLog {
     private final LogProducers producers;
     private final LogLifecycle lifecycle;
     private final LogEncryption encryption;
+    private final LogRepair repair;
     private volatile Runnable retentionListener = () -> {};
 
     /** Put together by {@link LogLoader}. */
@@ -71,6 +72,8 @@ public final class UnifiedLog implements PartitionLog {
         this.truncation = new LogTruncation(state, deleter, replacements);
         this.producers = new LogProducers(state);
         this.lifecycle = new LogLifecycle(state, topicId, replacements);
+        this.repair = new LogRepair(state, topicId, flush, replacements);
+        state.setMissingFileListener(repair::schedule);
     }
 
     public TopicPartition topicPartition() {
@@ -364,6 +367,10 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public void truncateTo(long targetOffset) {
+        if (targetOffset < logEndOffset()) {
+            // A truncation that has begun cannot wait for a repair.
+            repair.check();
+        }
         truncation.truncateTo(targetOffset);
     }
 
@@ -449,6 +456,19 @@ public final class UnifiedLog implements PartitionLog {
     /** The interface through which the log cleaner replaces segments. */
     public SegmentReplacements replacements() {
         return replacements;
+    }
+
+    public LogRepair repair() {
+        return repair;
+    }
+
+    void checkFiles() {
+        repair.check();
+    }
+
+    /** Handles an error of code that uses the segments itself, and returns the exception for it. */
+    public ApiException failed(String what, IOException cause) {
+        return state.failed(what, cause);
     }
 
     public LogEncryption encryption() {

@@ -3,6 +3,7 @@ package io.barnabas.storage.producer;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -92,7 +93,7 @@ public final class ProducerSnapshots {
                 producers.load(ProducerSnapshotFile.read(latest.getValue()), latest.getKey(), nowMs);
                 LOG.debug("Loaded producer state from snapshot file {}", latest.getValue());
                 return;
-            } catch (CorruptSnapshotException e) {
+            } catch (CorruptSnapshotException | NoSuchFileException e) {
                 LOG.warn("Failed to load producer snapshot from '{}': {}", latest.getValue(), e.getMessage());
                 delete(latest.getKey());
             }

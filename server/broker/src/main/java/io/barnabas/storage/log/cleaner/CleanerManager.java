@@ -5,6 +5,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -118,6 +119,9 @@ final class CleanerManager {
     private CleanableLog lookAt(UnifiedLog log, long now) {
         try {
             return CleanableLog.of(log, firstDirtyOffset(log), now);
+        } catch (NoSuchFileException e) {
+            LOG.debug("The cleaning of {} waits", log, log.failed("Error while looking at " + log, e));
+            return null;
         } catch (IOException | RuntimeException e) {
             if (isServed(log)) {
                 markUncleanable(log, e);
@@ -144,7 +148,12 @@ final class CleanerManager {
 
     /** Whether the log may still be cleaned: it is compacted, online, served, and not moving to another directory. */
     boolean mayBeCleaned(UnifiedLog log) {
-        return log.config().compact() && !log.logDir().isOffline() && isServed(log) && !isMoving(log.topicPartition());
+        return log.config().compact()
+                && !log.logDir().isOffline()
+                // A segment that is made of those around a gap would hide it.
+                && !log.repair().hasGaps()
+                && isServed(log)
+                && !isMoving(log.topicPartition());
     }
 
     private boolean isServed(UnifiedLog log) {

@@ -134,9 +134,9 @@ public final class CleanerThread {
             return;
         }
         String where = "Failed to clean up log for " + log.topicPartition() + " in dir " + log.logDir();
-        ApiException consequence = log.logDir().failed(where + " due to IOException", failure);
+        ApiException consequence = log.failed(where + " due to IOException", failure);
         if (consequence instanceof DiskFullException) {
-            LOG.warn("{}: no disk space or file descriptors for the cleaned segments. Retrying later", where);
+            LOG.warn("{}. Retrying later", consequence.getMessage());
         } else {
             LOG.error("{}", consequence.getMessage());
         }

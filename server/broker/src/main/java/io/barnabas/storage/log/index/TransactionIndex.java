@@ -46,7 +46,7 @@ public final class TransactionIndex {
         try {
             writeAll(waiting);
         } catch (IOException e) {
-            if (!NoSpace.isIn(e)) {
+            if (!NoSpace.isIn(e) && !PlatformFiles.isMissing(e)) {
                 throw e;
             }
             // The marker is in the log. The entry is written later, before the recovery point passes the marker.
@@ -68,7 +68,10 @@ public final class TransactionIndex {
         ByteBuffer bytes = ByteBuffer.allocate(AbortedTxn.SIZE);
         txn.writeTo(bytes);
         bytes.flip();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        // A new file in the place of a removed one would hide that entries are lost.
+        try (FileChannel channel = count == 0
+                ? FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                : FileChannel.open(file, StandardOpenOption.WRITE)) {
             long position = (long) count * AbortedTxn.SIZE;
             while (bytes.hasRemaining()) {
                 channel.write(bytes, position + bytes.position());
@@ -220,7 +223,15 @@ public final class TransactionIndex {
         PlatformFiles.deleteIfExists(file);
     }
 
-    private int entries() throws IOException {
+    /** Forgets all entries, after the file was removed. */
+    public synchronized void clear() {
+        entries = 0;
+        unwritten = List.of();
+        synced = true;
+    }
+
+    /** The number of entries in the file. Once it is known, reads fail if the file is removed. */
+    public int entries() throws IOException {
         int known = entries;
         if (known >= 0) {
             return known;

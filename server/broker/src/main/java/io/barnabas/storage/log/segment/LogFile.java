@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -213,8 +214,42 @@ final class LogFile {
     }
 
     synchronized void renameTo(Path newPath) throws IOException {
-        PlatformFiles.rename(path, newPath);
+        try {
+            PlatformFiles.rename(path, newPath);
+        } catch (NoSuchFileException e) {
+            if (!newPath.toString().endsWith(LogFileNames.DELETED)) {
+                throw e;
+            }
+        }
         path = newPath;
+    }
+
+    /** Writes a removed file again from its open channel. Slices that readers have are not readable any more. */
+    synchronized void restore() throws IOException {
+        if (channel == null && size == 0) {
+            use(create(path, 0).file, null);
+            return;
+        }
+        FileChannel removed = open();
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        FileChannel copy = create(temporary, 0).file;
+        try {
+            ByteBuffer piece = ByteBuffer.allocate(64 * 1024);
+            while (file.read(piece.clear(), copy.position()) > 0) {
+                piece.flip();
+                while (piece.hasRemaining()) {
+                    copy.write(piece);
+                }
+            }
+            copy.force(true);
+            PlatformFiles.rename(temporary, path);
+        } catch (IOException e) {
+            copy.close();
+            Files.deleteIfExists(temporary);
+            throw e;
+        }
+        use(copy, key);
+        removed.close();
     }
 
     void updatePath(Path newPath) {

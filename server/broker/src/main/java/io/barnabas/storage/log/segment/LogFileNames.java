@@ -22,6 +22,12 @@ public final class LogFileNames {
     /** An empty file whose offset is the end of a segment that is rolled but not flushed. Apache Kafka ignores it. */
     public static final String UNFLUSHED = ".unflushed";
 
+    /** An empty file in the place of a segment that another program has removed. Apache Kafka ignores it. */
+    public static final String MISSING = ".missing";
+
+    /** An empty file in a log that is copied anew, and is incomplete below the file's offset. Apache Kafka ignores it. */
+    public static final String INCOMPLETE = ".incomplete";
+
     /** A file that a later step removes from disk. */
     public static final String DELETED = ".deleted";
 
@@ -89,6 +95,8 @@ public final class LogFileNames {
                 || suffix.equals(TIME_INDEX)
                 || suffix.equals(TXN_INDEX)
                 || suffix.equals(SNAPSHOT)
+                || suffix.equals(MISSING)
+                || suffix.equals(INCOMPLETE)
                 || suffix.equals(UNFLUSHED);
     }
 

@@ -216,7 +216,7 @@ public final class LogSegment {
                 bytesSinceLastIndexEntry = 0;
             } catch (IOException e) {
                 // The indexes are sparse, so a later batch can get the entry.
-                if (!NoSpace.lacksDescriptors(e)) {
+                if (!NoSpace.lacksDescriptors(e) && !PlatformFiles.isMissing(e)) {
                     throw e;
                 }
             }
@@ -228,7 +228,7 @@ public final class LogSegment {
     public TimeIndexEntry maxTimestampSoFar() throws IOException {
         TimeIndexEntry known = maxTimestampSoFar;
         if (known == null) {
-            known = timeIndex.lastEntry();
+            known = timeIndex.isMissing() ? new SegmentScan(this).maxTimestamp() : timeIndex.lastEntry();
             maxTimestampSoFar = known;
         }
         return known;
@@ -452,6 +452,11 @@ public final class LogSegment {
     /** Closes the {@code .log} until its next use. */
     public void closeUntilUse() throws IOException {
         log.closeUntilUse();
+    }
+
+    /** Writes the {@code .log} again after another program has removed it. It must be open or empty. */
+    public void restore() throws IOException {
+        log.restore();
     }
 
     /** Closes and unlinks all files. */

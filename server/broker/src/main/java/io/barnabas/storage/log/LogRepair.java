@@ -1,0 +1,270 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.SegmentScan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repairs an open log whose files another program has removed. Its directory, key, topic id, indexes and active segment are written
+ * again. Other segments become {@link LogGaps gaps}, and the log is damaged until its start has passed them. Thread-safe.
+ */
+public final class LogRepair {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
+
+    /** A program that removes several files has normally finished by then. */
+    private static final long DELAY_MS = 100;
+
+    private final LogState log;
+    private final LocalLog local;
+    private final LogTopicId topicId;
+    private final LogFlush flush;
+    private final SegmentReplacements replacements;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    /** The offset of the mark {@link LogFileNames#INCOMPLETE}; -1 without one. */
+    private volatile long incompleteBelow = -1;
+
+    LogRepair(LogState log, LogTopicId topicId, LogFlush flush, SegmentReplacements replacements) {
+        this.log = log;
+        this.local = log.local;
+        this.topicId = topicId;
+        this.flush = flush;
+        this.replacements = replacements;
+    }
+
+    /** Reads the marks among the names of the log's files. */
+    void onLoaded(List<String> names) {
+        incompleteBelow = names.stream()
+                .filter(name -> name.endsWith(LogFileNames.INCOMPLETE))
+                .mapToLong(LogFileNames::offset)
+                .max()
+                .orElse(-1);
+        if (hasGaps()) {
+            LOG.error("{} Segments are missing. Files named *.missing mark their places", local.logIdent());
+        }
+        if (hasGaps() || isIncomplete()) {
+            log.logDir().onGap();
+        }
+    }
+
+    /** Whether records above the log start offset are missing. */
+    public boolean hasGaps() {
+        return !local.gaps().isEmpty();
+    }
+
+    /** Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records. */
+    public void skipMissingStart() {
+        log.lock.lock();
+        try {
+            long first = local.segments().first().baseOffset();
+            if (first > log.logStartOffset() && !log.isInternal()) {
+                LOG.warn(
+                        "{} No in-sync replica has the offsets {} to {}. The log starts at {} from now on",
+                        local.logIdent(),
+                        log.logStartOffset(),
+                        first - 1,
+                        first);
+                log.moveLogStartOffset(first);
+            }
+        } catch (IOException e) {
+            throw log.failed("Error while moving the log start offset of " + log.topicPartition(), e);
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    /** Whether this log replaces a damaged one, and has not reached its end yet. */
+    public boolean isIncomplete() {
+        return log.logEndOffset() < incompleteBelow;
+    }
+
+    /** This empty log replaces a damaged one that ended at the offset. */
+    public void markIncomplete(long endOffset) {
+        incompleteBelow = endOffset;
+        try {
+            Files.write(file(endOffset, LogFileNames.INCOMPLETE), new byte[0]);
+            PlatformFiles.flushDirectory(local.directory());
+        } catch (IOException e) {
+            throw log.failed("Error while marking the log of " + log.topicPartition() + " as incomplete", e);
+        }
+    }
+
+    /** Runs {@link #check} in the background. */
+    void schedule() {
+        if (scheduled.compareAndSet(false, true)) {
+            Runnable task = () -> {
+                scheduled.set(false);
+                check();
+            };
+            local.context().scheduler().schedule(task, DELAY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Looks for missing files. It takes the log's lock only if there are some. */
+    void check() {
+        try {
+            if (incompleteBelow >= 0 && log.highWatermark() >= incompleteBelow) {
+                PlatformFiles.deleteIfExists(file(incompleteBelow, LogFileNames.INCOMPLETE));
+                incompleteBelow = -1;
+            }
+            if (!isWhole(names()) && repair()) {
+                // Otherwise the recovery after a crash could end the log at the gap.
+                flush.flush(log.logEndOffset());
+            }
+        } catch (IOException | ApiException e) {
+            LOG.error("{} Could not repair the log. The next check tries again", local.logIdent(), e);
+            if (e instanceof IOException failure && !log.logDir().isOnlyFileMissing(local.directory(), failure)) {
+                log.failed("Error while repairing the log of " + log.topicPartition(), failure);
+            }
+        }
+    }
+
+    private Set<String> names() throws IOException {
+        try {
+            return Set.copyOf(LogFileNames.list(local.directory()));
+        } catch (NoSuchFileException e) {
+            if (!log.logDir().isOnlyFileMissing(local.directory(), e)) {
+                throw e;
+            }
+            return Set.of();
+        }
+    }
+
+    private boolean isWhole(Set<String> names) throws IOException {
+        for (LogSegment segment : local.segments().all()) {
+            if (lacks(names, segment.logFile()) || lacksIndex(names, segment)) {
+                return false;
+            }
+        }
+        return !topicId.isMissing(names) && (local.key() == null || names.contains(TopicKeyFile.NAME));
+    }
+
+    private static boolean lacks(Set<String> names, Path file) {
+        return !names.contains(file.getFileName().toString());
+    }
+
+    private static boolean lacksIndex(Set<String> names, LogSegment segment) throws IOException {
+        return segment.size() > 0
+                && (lacks(names, segment.offsetIndex().file())
+                        || lacks(names, segment.timeIndex().file())
+                        || lacksTxnIndex(names, segment));
+    }
+
+    private static boolean lacksTxnIndex(Set<String> names, LogSegment segment) throws IOException {
+        return lacks(names, segment.txnIndex().file()) && segment.txnIndex().entries() > 0;
+    }
+
+    /** Returns false if the files were only being renamed, or the log is out of use. */
+    private boolean repair() throws IOException {
+        log.lock.lock();
+        try {
+            Set<String> names = names();
+            if (log.isClosed() || log.logDir().isOffline() || isWhole(names)) {
+                return false;
+            }
+            replacements.abort();
+            restoreDirectory(names);
+            log.changeLayout(() -> repairSegments(names));
+            PlatformFiles.flushDirectory(local.directory());
+            return true;
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
+    private void restoreDirectory(Set<String> names) throws IOException {
+        if (!Files.isDirectory(local.directory())) {
+            onRestore(local.directory());
+            Files.createDirectory(local.directory());
+        }
+        synchronized (local.directoryLock()) {
+            TopicKey key = local.key();
+            if (key != null && !names.contains(TopicKeyFile.NAME)) {
+                onRestore(local.directory().resolve(TopicKeyFile.NAME));
+                log.logDir().keys().store(log.logDir(), local.directory(), key);
+            }
+        }
+        if (topicId.isMissing(names)) {
+            topicId.restore();
+        }
+    }
+
+    private void repairSegments(Set<String> names) throws IOException {
+        for (LogSegment segment : local.segments().all()) {
+            if (lacks(names, segment.logFile()) && segment != local.segments().last()) {
+                drop(segment);
+                continue;
+            }
+            if (lacks(names, segment.logFile())) {
+                onRestore(segment.logFile());
+                segment.restore();
+            }
+            if (lacksIndex(names, segment)) {
+                LOG.warn("{} An index of {} is missing. It is built again", local.logIdent(), segment.logFile());
+                rebuildIndexes(segment, lacksTxnIndex(names, segment));
+            }
+        }
+    }
+
+    private void drop(LogSegment segment) throws IOException {
+        long end = local.endOf(segment);
+        if (end > log.logStartOffset() && segment.size() > 0) {
+            local.gaps().add(local.directory(), segment.baseOffset());
+            LOG.error(
+                    "{} Segment {} with the offsets {} to {} is missing. Another in-sync replica takes over if there"
+                            + " is one. Check whether another program removes files, and see \"Missing files\" in"
+                            + " docs/storage.md",
+                    local.logIdent(),
+                    segment.logFile(),
+                    segment.baseOffset(),
+                    end - 1);
+            log.logDir().onGap();
+        }
+        local.removeSegments(List.of(segment));
+        segment.deleteIfExists();
+        log.producers.snapshots().delete(segment.baseOffset());
+    }
+
+    private void rebuildIndexes(LogSegment segment, boolean withTransactions) throws IOException {
+        long base = segment.baseOffset();
+        segment.offsetIndex().create();
+        segment.timeIndex().create();
+        int cutBytes;
+        if (withTransactions) {
+            boolean hasSnapshot = Files.exists(file(base, LogFileNames.SNAPSHOT));
+            ProducerState producers =
+                    new ProducerState(local.context(), local.directory(), hasSnapshot ? List.of(base) : List.of());
+            producers.rebuild(local.segments(), base);
+            segment.txnIndex().clear();
+            cutBytes = producers.recover(segment, null, 0, batch -> {});
+        } else {
+            cutBytes = new SegmentScan(segment).recover(null, batch -> {});
+        }
+        if (cutBytes > 0) {
+            throw new IOException("The last " + cutBytes + " bytes of " + segment.logFile() + " were damaged");
+        }
+        segment.flush();
+    }
+
+    private void onRestore(Path file) {
+        LOG.warn("{} {} is missing. It is written again", local.logIdent(), file);
+    }
+
+    private Path file(long offset, String suffix) {
+        return LogFileNames.file(local.directory(), offset, suffix);
+    }
+}
