@@ -122,7 +122,7 @@ final class FutureLogs {
         return log;
     }
 
-    /** Makes the deletion of an original durable. If a power failure undid it, the broker would find two logs and not start. */
+    /** Makes the deletion of an original durable. If a power failure undid it, the broker would find two logs. */
     void onReplaced(UnifiedLog original) {
         try {
             flushName(original);

@@ -100,7 +100,7 @@ final class LogDeleter {
                 TimeUnit.MILLISECONDS);
     }
 
-    private String unique() {
+    String unique() {
         Uuid id = ids.get();
         return String.format("%016x%016x", id.mostSignificantBits(), id.leastSignificantBits());
     }

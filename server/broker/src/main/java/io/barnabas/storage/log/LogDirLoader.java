@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -74,6 +75,17 @@ final class LogDirLoader {
     /** The log of the partition is loaded or deleted, so its values from the broker's start are obsolete. */
     void onSettled(TopicPartition tp) {
         checkpoints.settle(tp);
+    }
+
+    /** Gives a log that was found the name of a stray one, so that it is not loaded. */
+    Path setAside(TopicPartition tp, String uniqueId) throws IOException {
+        Path stray = dir.path().resolve(LogFileNames.strayDirectoryName(tp, uniqueId));
+        PlatformFiles.rename(dir.path().resolve(LogFileNames.directoryName(tp)), stray);
+        PlatformFiles.flushDirectory(dir.path());
+        dir.strays().add(stray);
+        found.remove(tp);
+        onSettled(tp);
+        return stray;
     }
 
     /** Reads the checkpoints and lists the directory. From here on a crash leads to a recovery. */

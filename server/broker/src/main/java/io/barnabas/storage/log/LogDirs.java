@@ -138,7 +138,7 @@ final class LogDirs {
      *
      * @throws IOException no directory is left to serve from
      */
-    List<LogDirLoader> findLogs() throws IOException {
+    List<LogDirLoader> findLogs(Supplier<String> uniqueIds) throws IOException {
         List<LogDirLoader> found = new ArrayList<>();
         for (LogDir dir : online()) {
             LogDirLoader loader = new LogDirLoader(dir, checkpoints(dir));
@@ -150,6 +150,8 @@ final class LogDirs {
                 failAtStart(dir, new IOException("Error while loading the logs of " + dir + ": " + e.getMessage(), e));
             }
         }
+        DuplicateLogs.resolve(found, uniqueIds);
+        found.removeIf(loader -> loader.dir().isOffline());
         return found;
     }
 

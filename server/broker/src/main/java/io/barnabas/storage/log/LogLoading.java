@@ -123,23 +123,13 @@ final class LogLoading {
             List<LoadJob> others = new ArrayList<>();
             for (TopicPartition tp : directory.partitions()) {
                 LoadJob job = new LoadJob(tp, directory, loaders, hook);
-                throwIfTwice(jobs.putIfAbsent(tp, job), job);
+                jobs.put(tp, job);
                 (job.isInternal() ? here.unseen : others).add(job);
             }
             here.unseen.addAll(others);
         }
         this.running = new AtomicInteger();
         this.done = new CountDownLatch(1);
-    }
-
-    private static void throwIfTwice(LoadJob first, LoadJob second) {
-        if (first != null) {
-            TopicPartition tp = second.topicPartition();
-            throw new IllegalStateException("Duplicate log directories for " + tp + " are found in both "
-                    + first.directory().dir().path().resolve(tp.toString()) + " and "
-                    + second.directory().dir().path().resolve(tp.toString())
-                    + ". Keep the one whose log end is further, and move the other one out of log.dirs.");
-        }
     }
 
     void start(LogEnvironment.Pools pools) {

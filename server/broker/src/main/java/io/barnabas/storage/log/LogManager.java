@@ -169,7 +169,7 @@ public final class LogManager implements AutoCloseable {
         LOG.info(
                 "Loading logs from log dirs ArraySeq({})",
                 dirs.all().stream().map(LogDir::toString).collect(Collectors.joining(", ")));
-        List<LogDirLoader> found = dirs.findLogs();
+        List<LogDirLoader> found = dirs.findLogs(deleter::unique);
         loading = new LogLoading(
                 found, settings.recoveryThreadsPerDataDir(), this::loader, upkeep.hook(), new LoadingListener(), time);
         for (LogDirLoader each : found) {

@@ -34,7 +34,6 @@ public final class LogFiles {
     private long lostFrom = Long.MAX_VALUE;
 
     private boolean hasLoss;
-    private boolean hasMoved;
     private long intactEnd;
     /** The first offset of the last records that a follower has tried to append. */
     private long copiedFrom = -1;
@@ -87,23 +86,6 @@ public final class LogFiles {
     void onCopy(MemoryRecords records) {
         Iterator<RecordBatch> batches = records.batches().iterator();
         copiedFrom = batches.hasNext() ? batches.next().baseOffset() : copiedFrom;
-    }
-
-    /** The log is about to be copied to the other directory. */
-    void onMove() {
-        hasMoved = true;
-    }
-
-    /**
-     * A volume that fails between the two renames of a move leaves the log in both directories. As in Apache Kafka, the broker then
-     * does not start until an operator has removed one.
-     */
-    void removeDuplicate() {
-        volumes.forEach((directory, other) -> {
-            if (hasMoved && other != volume) {
-                other.erase(directory + "/" + topicPartition);
-            }
-        });
     }
 
     /** A process is about to recover the log. */

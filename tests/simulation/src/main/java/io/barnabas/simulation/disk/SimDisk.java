@@ -79,11 +79,7 @@ public final class SimDisk implements RegistrationMemory {
     /** A process is about to start. All failed volumes work again, with their data intact. */
     public void beforeStart() {
         logs.values().forEach(LogFiles::beforeRecovery);
-        boolean hasFailed = isFailing();
         volumes.values().forEach(SimVolume::repair);
-        if (hasFailed) {
-            logs.values().forEach(LogFiles::removeDuplicate);
-        }
     }
 
     /** This many of the next appends to the clients' topics throw an {@link Error}, as if a codec could not be loaded. */

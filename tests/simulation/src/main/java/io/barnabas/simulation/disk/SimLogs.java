@@ -89,7 +89,6 @@ public final class SimLogs extends LogManagerLogs {
     @Override
     public LogMove beginMove(PartitionLog log, String directory, Consumer<PartitionLog> onMoved) {
         WatchedLog original = watched(log).orElseThrow();
-        original.files().onMove();
         return super.beginMove(original.real(), directory, copy -> {
             original.files().beforeRecovery();
             onMoved.accept(watch((UnifiedLog) copy));

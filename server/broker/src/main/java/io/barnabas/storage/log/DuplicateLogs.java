@@ -1,0 +1,124 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
+import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses one of two logs of a partition at the start, and sets the other one aside. A crash in the middle of a move leaves two, and so
+ * does a volume that fails while a log is created, moved or deleted.
+ */
+final class DuplicateLogs {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
+
+    private static final Comparator<Copy> BY_TIME = Comparator.comparingLong(Copy::writtenMs);
+    private static final Comparator<Copy> BY_RECORDS = Comparator.comparingInt(Copy::lastEpoch)
+            .thenComparingLong(Copy::endOffset)
+            .thenComparing(BY_TIME);
+
+    /** A log as its files show it. Epoch and offset are those of its last batch, and -1 without one. */
+    private record Copy(Optional<Uuid> topicId, boolean encrypted, int lastEpoch, long endOffset, long writtenMs) {}
+
+    private DuplicateLogs() {}
+
+    /** Leaves each partition in one of these directories. A directory that fails meanwhile goes offline. */
+    static void resolve(List<LogDirLoader> directories, Supplier<String> uniqueIds) {
+        Map<TopicPartition, LogDirLoader> kept = new HashMap<>();
+        for (LogDirLoader directory : directories) {
+            for (TopicPartition tp : List.copyOf(directory.partitions())) {
+                kept.merge(tp, directory, (first, second) -> choose(tp, first, second, uniqueIds.get()));
+            }
+        }
+    }
+
+    private static LogDirLoader choose(TopicPartition tp, LogDirLoader first, LogDirLoader second, String uniqueId) {
+        Copy ofFirst = read(first, tp);
+        Copy ofSecond = read(second, tp);
+        if (ofFirst == null || ofSecond == null) {
+            return ofFirst == null ? second : first;
+        }
+        boolean sameTopic = ofFirst.topicId().isEmpty()
+                || ofSecond.topicId().isEmpty()
+                || ofFirst.topicId().equals(ofSecond.topicId());
+        boolean comparable = sameTopic && !ofFirst.encrypted() && !ofSecond.encrypted();
+        LogDirLoader better = (comparable ? BY_RECORDS : BY_TIME).compare(ofFirst, ofSecond) >= 0 ? first : second;
+        LogDirLoader other = better == first ? second : first;
+        try {
+            Path stray = other.setAside(tp, uniqueId);
+            LOG.warn(
+                    "Found two logs of {}. Using the newer one in {}, and set the other one aside in {}. See \"Stray"
+                            + " logs\" in docs/storage.md",
+                    tp,
+                    better.dir(),
+                    stray);
+        } catch (IOException e) {
+            other.dir().takeOffline("Error while setting the second log of " + tp + " aside", e);
+        }
+        return better;
+    }
+
+    /** Null if the directory is offline. */
+    private static Copy read(LogDirLoader loader, TopicPartition tp) {
+        try {
+            return loader.dir().isOffline()
+                    ? null
+                    : read(loader.dir().path().resolve(LogFileNames.directoryName(tp)));
+        } catch (IOException e) {
+            loader.dir().takeOffline("Error while comparing two logs of " + tp, e);
+            return null;
+        }
+    }
+
+    private static Copy read(Path directory) throws IOException {
+        List<String> names = LogFileNames.list(directory).stream().sorted().toList();
+        boolean encrypted = names.contains(TopicKeyFile.NAME);
+        long writtenMs = -1;
+        Deque<Path> segments = new ArrayDeque<>();
+        for (String name : names) {
+            Path file = directory.resolve(name);
+            boolean hasRecords = name.endsWith(LogFileNames.LOG) && Files.size(file) > 0;
+            if (hasRecords) {
+                segments.add(file);
+            }
+            if (hasRecords || name.equals(PartitionMetadataFile.NAME)) {
+                writtenMs = Math.max(writtenMs, Files.getLastModifiedTime(file).toMillis());
+            }
+        }
+        int epoch = -1;
+        long end = -1;
+        while (end < 0 && !encrypted && !segments.isEmpty()) {
+            Path last = segments.removeLast();
+            try (FileChannel channel = FileChannel.open(last, StandardOpenOption.READ)) {
+                int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
+                FileBatchCursor cursor = new FileRecords(channel, 0, size).batches(0);
+                while (cursor.next()) {
+                    epoch = cursor.header().partitionLeaderEpoch();
+                    end = cursor.header().nextOffset();
+                }
+            } catch (CorruptRecordException e) {
+                LOG.debug("{} is damaged behind offset {}", last, end, e);
+            }
+        }
+        return new Copy(new PartitionMetadataFile(directory).read(), encrypted, epoch, end, writtenMs);
+    }
+}
