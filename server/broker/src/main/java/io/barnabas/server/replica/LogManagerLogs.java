@@ -105,6 +105,11 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
+    public void flushDeletions() {
+        logManager.logDirs().forEach(LogDir::flushDeletions);
+    }
+
+    @Override
     public void setAside(TopicPartition topicPartition, String reason) {
         logManager.getLog(topicPartition).ifPresent(log -> {
             Path stray = logManager.setAside(log);

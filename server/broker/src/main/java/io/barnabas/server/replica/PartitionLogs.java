@@ -92,6 +92,9 @@ public interface PartitionLogs {
     /** Renames the log's directory at once and deletes its files later. Does nothing if there is no log. */
     void delete(TopicPartition topicPartition);
 
+    /** Makes the renames of {@link #delete} durable, with one fsync for each log directory that had any. */
+    default void flushDeletions() {}
+
     /**
      * Closes a loaded log that has no role, and keeps it as a stray directory. Does nothing if there is no log.
      *

@@ -64,6 +64,8 @@ final class ReplicaStopper {
                 stop(response, tp, state.deletePartition(), state.leaderEpoch());
             }
         });
+        // The controller forgets a deleted topic when it has this response.
+        logs.flushDeletions();
         return response;
     }
 

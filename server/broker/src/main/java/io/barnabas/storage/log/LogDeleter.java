@@ -38,6 +38,7 @@ final class LogDeleter {
             log.closeHandlers();
             return;
         }
+        log.logDir().onDeletion();
         LOG.info(
                 "Log for partition {} is renamed to {} and is scheduled for deletion",
                 log.topicPartition(),
@@ -81,6 +82,7 @@ final class LogDeleter {
             }
             return;
         }
+        dir.onDeletion();
         LOG.info("Log for partition {} is renamed to {} and is scheduled for deletion", tp, to);
         scheduleDirectory(to, config);
     }

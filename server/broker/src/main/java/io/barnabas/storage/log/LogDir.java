@@ -50,6 +50,7 @@ public final class LogDir implements AutoCloseable {
     private final BufferSupplier decompressionBuffers = new BufferSupplier(16);
 
     private final StrayDirs strays = new StrayDirs();
+    private final AtomicBoolean hasUnflushedDeletions = new AtomicBoolean();
     private final AtomicBoolean offline = new AtomicBoolean();
 
     /** The calls of {@link #isGapReportDue} since a log got a gap; -1 while no log has one. */
@@ -161,6 +162,23 @@ public final class LogDir implements AutoCloseable {
     boolean isOnlyFileMissing(Path logDirectory, IOException failure) {
         return PlatformFiles.isMissing(failure)
                 && (Files.isDirectory(logDirectory) || Files.exists(path.resolve(LOCK_FILE)));
+    }
+
+    /** The directory of a log was renamed for its deletion. */
+    void onDeletion() {
+        hasUnflushedDeletions.set(true);
+    }
+
+    /** Makes all such renames durable with one fsync, so that a power failure brings no deleted log back. */
+    public void flushDeletions() {
+        if (!isOffline() && hasUnflushedDeletions.getAndSet(false)) {
+            try {
+                PlatformFiles.flushDirectory(path);
+            } catch (IOException e) {
+                onDeletion();
+                LOG.error("Deleted logs may come back after a power failure", failed("Error while flushing", e));
+            }
+        }
     }
 
     /** A log in this directory lacks segments. */

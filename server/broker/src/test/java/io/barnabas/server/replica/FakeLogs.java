@@ -29,6 +29,9 @@ final class FakeLogs implements PartitionLogs {
     boolean askedForRoles;
     LastBatch lastBatch;
 
+    /** The number of deleted logs at each flush. */
+    final List<Integer> flushedDeletions = new ArrayList<>();
+
     /** If set, the log of every partition. */
     PartitionLog given;
 
@@ -86,6 +89,11 @@ final class FakeLogs implements PartitionLogs {
     @Override
     public Optional<LastBatch> lastBatch(TopicPartition topicPartition) {
         return Optional.ofNullable(lastBatch);
+    }
+
+    @Override
+    public void flushDeletions() {
+        flushedDeletions.add(deleted.size());
     }
 
     @Override

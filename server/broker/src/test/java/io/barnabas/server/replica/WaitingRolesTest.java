@@ -88,6 +88,18 @@ class WaitingRolesTest {
         expectNotHosted();
     }
 
+    @Test
+    void shouldMakeADeletionDurableBeforeItAnswers() {
+        // Given
+        tell(0, 3, 0);
+
+        // When
+        stop(3);
+
+        // Then
+        assertEquals(List.of(1), broker.logs.flushedDeletions);
+    }
+
     private Errors stop(int leaderEpoch) {
         StopReplicaTopicState topic = new StopReplicaTopicState().setTopicName("orders");
         topic.partitionStates()
