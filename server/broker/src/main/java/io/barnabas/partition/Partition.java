@@ -10,6 +10,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
@@ -318,9 +319,7 @@ public final class Partition {
 
     /** The oldest offset there is. */
     public TimestampAndOffset earliestOffset(int currentLeaderEpoch, boolean leaderOnly) {
-        PartitionLog current = readableLog(currentLeaderEpoch, leaderOnly);
-        long start = current.logStartOffset();
-        return new TimestampAndOffset(-1, start, current.epochForOffset(start));
+        return readableLog(currentLeaderEpoch, leaderOnly).offsetForTimestamp(OffsetQuery.EARLIEST);
     }
 
     /** The first record at or after a time (ms) that a reader of that isolation may see. */

@@ -11,6 +11,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateManager;
@@ -273,6 +274,9 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public TimestampAndOffset offsetForTimestamp(long timestamp) {
+        if (timestamp == OffsetQuery.EARLIEST) {
+            return new TimestampAndOffset(-1, logStartOffset(), epochForOffset(logStartOffset()));
+        }
         for (Batch batch : batches) {
             if (batch.maxTimestamp() >= timestamp) {
                 return new TimestampAndOffset(batch.maxTimestamp(), batch.baseOffset(), batch.leaderEpoch());

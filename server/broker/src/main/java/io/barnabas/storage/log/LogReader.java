@@ -11,6 +11,8 @@ import io.barnabas.storage.log.segment.SegmentScan;
 import io.barnabas.storage.log.segment.SegmentSlice;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -81,6 +83,12 @@ final class LogReader {
     /** See {@link UnifiedLog#offsetForTimestamp}. */
     TimestampAndOffset search(long timestamp, long start, LeaderEpochFileCache epochs) throws IOException {
         if (timestamp == OffsetQuery.EARLIEST || timestamp == OffsetQuery.EARLIEST_LOCAL) {
+            // A consumer that gets a start which is about to move would be out of range, and may jump to the end.
+            log.gaps().throwIfAnyBetween(start, start + 1);
+            LogSegment first = log.segments().floor(start);
+            if (first != null && Files.notExists(first.logFile())) {
+                throw new NoSuchFileException(first.logFile().toString());
+            }
             return new TimestampAndOffset(
                     -1L, start, epochs.epochForOffset(start).orElse(-1));
         }
