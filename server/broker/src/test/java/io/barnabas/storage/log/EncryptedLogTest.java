@@ -49,6 +49,21 @@ class EncryptedLogTest {
     }
 
     @Test
+    void shouldWriteTheKeyAndTheActiveSegmentAgainWhenTheyWereRemoved() throws IOException {
+        // Given
+        logs.append(1, "a");
+        LocalLog.deleteTree(logs.log().directory());
+
+        // When
+        logs.log().checkFiles();
+        logs.append(1, "b");
+        logs.kill().start();
+
+        // Then
+        assertEquals(List.of("0:a", "1:b"), logs.records());
+    }
+
+    @Test
     void shouldBeginANewSegmentWheneverAPositionMayHaveBeenUsed() throws IOException {
         logs.append(2, "a");
         logs.kill().start().append(2, "b");

@@ -64,6 +64,25 @@ class LogManagerTest {
     }
 
     @Test
+    void shouldUseTheLongerOfTwoLogsAndSetTheOtherAside() throws IOException {
+        // Given
+        Path[] dirs = {root.resolve("a"), root.resolve("b"), root.resolve("c")};
+        int[] batches = {2, 9, 0};
+        for (int i = 0; i < dirs.length; i++) {
+            try (LogManager alone = started(dirs[i])) {
+                append(alone.getOrCreateLog(TP, Optional.empty()), batches[i]);
+            }
+        }
+
+        // When
+        try (LogManager manager = started(dirs)) {
+            // Then
+            assertEquals(9, manager.getLog(TP).orElseThrow().logEndOffset());
+            assertEquals(2, manager.upkeep().strays().size());
+        }
+    }
+
+    @Test
     void shouldReportAnUncleanDirectoryUntilTheControllerHasBeenTold() throws IOException {
         // Given
         Path clean = root.resolve("clean");

@@ -1,0 +1,216 @@
+package io.barnabas.storage.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.validation.AppendOrigin;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Another program removes files of a log that has one record in each of the segments 0 to 3. */
+class MissingFilesTest {
+    private static final Uuid ID = new Uuid(1, 2);
+
+    @TempDir
+    Path root;
+
+    private LogFixture fixture;
+    private LogManager manager;
+    private TopicPartition tp = LogFixture.TP;
+    private UnifiedLog log;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        fixture = new LogFixture(root);
+        start();
+        fill();
+    }
+
+    @AfterEach
+    void close() {
+        manager.close();
+    }
+
+    private void start() throws IOException {
+        manager = new LogManager(
+                LogManagerSettings.defaults(List.of(root)), LogConfig.defaults(), fixture.scheduler, fixture.time);
+        manager.startup(topic -> Map.of("segment.bytes", "1000"));
+        log = manager.getOrCreateLog(tp, Optional.of(ID));
+    }
+
+    private void restart() throws IOException {
+        fixture.scheduler.runAll();
+        manager.close();
+        start();
+    }
+
+    private void fill() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            fixture.append(log, 1, 600);
+            fixture.now += 10;
+        }
+        restart();
+    }
+
+    private void remove(long baseOffset, String... suffixes) throws IOException {
+        for (String suffix : suffixes) {
+            Files.delete(LogFileNames.file(log.directory(), baseOffset, suffix));
+        }
+    }
+
+    private void expectReadFails(long offset, FetchIsolation isolation) {
+        ApiException e = assertThrows(ApiException.class, () -> log.read(offset, 1, isolation, true));
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, e.error());
+        fixture.scheduler.runAll();
+    }
+
+    @Test
+    void shouldFailOnlyTheReadsOfAGapAlsoAfterARestart() throws IOException {
+        // Given
+        long timestamp = log.offsetForTimestamp(fixture.now - 30).timestamp();
+        restart();
+        remove(1, ".log", ".index", ".timeindex");
+
+        // When
+        expectReadFails(1, FetchIsolation.LOG_END);
+        fixture.append(log, 1, 10);
+        restart();
+
+        // Then
+        expectReadFails(1, FetchIsolation.LOG_END);
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(timestamp));
+        assertTrue(log.read(0, 1, FetchIsolation.TXN_COMMITTED, true).records().sizeInBytes() > 0);
+        assertEquals(List.of(2L, 3L, 4L), LogFixture.offsets(log, 2));
+        log.maybeIncrementLogStartOffset(2);
+        assertFalse(log.repair().hasGaps());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "__consumer_offsets"})
+    void shouldKeepTheLogStartUntilItIsToldAndAlwaysForACoordinator(String topic) throws IOException {
+        // Given
+        tp = new TopicPartition(topic, 1);
+        log = manager.getOrCreateLog(tp, Optional.of(ID));
+        fill();
+        remove(0, ".log");
+
+        // When: nobody reads it before the stop
+        restart();
+        assertEquals(0, log.logStartOffset());
+        expectReadFails(0, FetchIsolation.LOG_END);
+        log.repair().skipMissingStart();
+
+        // Then
+        assertEquals(topic.equals("orders") ? 1 : 0, log.logStartOffset());
+        assertEquals(!topic.equals("orders"), log.repair().hasGaps());
+    }
+
+    @Test
+    void shouldNotGiveAConsumerAStartThatIsMissing() throws IOException {
+        // Given
+        remove(0, ".log");
+
+        // When / Then: before the repair, and after it
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
+        fixture.scheduler.runAll();
+        assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
+        log.repair().skipMissingStart();
+        assertEquals(1, log.offsetForTimestamp(OffsetQuery.EARLIEST).offset());
+    }
+
+    @Test
+    void shouldDeleteASegmentThatIsMissing() throws IOException {
+        // Given
+        remove(0, ".log", ".index", ".timeindex");
+        log.maybeIncrementLogStartOffset(2);
+
+        // When / Then
+        log.updateConfig(LogConfig.of(Map.of("retention.ms", "-1")));
+        assertEquals(2, log.deleteOldSegments());
+        assertFalse(log.logDir().isOffline());
+    }
+
+    @Test
+    void shouldRestoreTheDirectoryWithItsTopicIdAndActiveSegment() throws IOException {
+        // Given
+        LocalLog.deleteTree(log.directory());
+
+        // When
+        expectReadFails(0, FetchIsolation.LOG_END);
+        log.repair().skipMissingStart();
+        assertEquals(Optional.of(ID), new PartitionMetadataFile(log.directory()).read());
+        fixture.append(log, 1, 10);
+        restart();
+
+        // Then
+        assertEquals(List.of(3L, 4L), LogFixture.offsets(log, log.logStartOffset()));
+    }
+
+    @Test
+    void shouldTreatAMissingLogDirectoryAsAFailedDisk() throws IOException {
+        // Given
+        Files.delete(root.resolve(".lock"));
+        LocalLog.deleteTree(log.directory());
+
+        // When
+        expectReadFails(0, FetchIsolation.LOG_END);
+
+        // Then
+        assertTrue(log.logDir().isOffline());
+    }
+
+    @Test
+    void shouldFindATimeWithoutTheTimeIndex() throws IOException {
+        // Given
+        remove(1, ".timeindex");
+
+        // When / Then
+        assertEquals(1, log.offsetForTimestamp(fixture.now - 30).offset());
+    }
+
+    @Test
+    void shouldRebuildATransactionIndexInsteadOfServingAbortedRecords() throws IOException {
+        // Given
+        log.appendAsLeader(LogFixture.producer(7, 0, true, 1, fixture.now), 0, AppendContext.CLIENT);
+        RecordBatchBuilder marker = new RecordBatchBuilder(Compression.NONE)
+                .producerState(7, (short) 0, RecordBatch.NO_SEQUENCE)
+                .transactional(true)
+                .control(true);
+        marker.appendControlRecord(fixture.now, ControlRecordType.ABORT, ByteBuffer.allocate(6));
+        log.appendAsLeader(marker.build(), 0, new AppendContext(AppendOrigin.COORDINATOR, null));
+        fixture.append(log, 1, 600);
+        restart();
+        remove(3, ".txnindex");
+
+        // When
+        expectReadFails(4, FetchIsolation.TXN_COMMITTED);
+
+        // Then
+        FetchDataInfo read = log.read(4, 1000, FetchIsolation.TXN_COMMITTED, true);
+        assertEquals(1, read.abortedTransactions().size());
+        assertFalse(log.repair().hasGaps());
+    }
+}
