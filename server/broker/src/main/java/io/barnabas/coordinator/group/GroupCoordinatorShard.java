@@ -90,8 +90,8 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             ModernPorts ports) {
         this.log = new GroupLogger(config.brokerId(), partition);
         this.timers = new GroupTimers(timer);
-        this.protocol = new ClassicProtocol(config, classicGroups, timers, memberIds, log);
-        this.modern = ModernParts.create(ports, timers, log);
+        this.modern = ModernParts.create(ports, stored, timers, log);
+        this.protocol = new ClassicProtocol(config, classicGroups, modern.groups()::deletion, timers, memberIds, log);
         this.consumers = new ConsumerProtocol(config, modern, classicGroups, memberIds);
         this.groups = new Groups(classicGroups, protocol, modern);
         this.shares = new ShareProtocol(modern, groups::find);
@@ -124,15 +124,11 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     }
 
     private void onClassicRecord(String groupId, boolean isTombstone, long nowMs) {
-        ModernGroup ended = modern.groups().end(groupId);
+        modern.groups().end(groupId);
         if (isTombstone) {
             protocol.onDeleted(groupId);
-        }
-        if (ended != null && active) {
-            modern.groups().deleteLeftovers();
-            if (!isTombstone && !ended.isEmpty()) {
-                protocol.onDowngraded(groupId, nowMs);
-            }
+        } else if (active && !classicGroups.isLive(groupId)) {
+            protocol.onCreated(groupId, nowMs);
         }
     }
 

@@ -13,7 +13,6 @@ import io.barnabas.coordinator.group.modern.Member;
 import io.barnabas.coordinator.group.modern.ModernGroup;
 import io.barnabas.coordinator.group.modern.ModernGroups;
 import io.barnabas.coordinator.group.modern.ModernParts;
-import io.barnabas.coordinator.group.modern.ModernRecords;
 import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,8 +63,7 @@ final class Groups {
             return List.of(GroupRecords.groupTombstone(group.id()));
         }
         classic.forget(group);
-        ModernGroup other = modern.find(group.id());
-        return other == null ? List.of() : ModernRecords.deletion(other);
+        return modern.deletion(group.id());
     }
 
     /** Returns NONE if the sender may commit offsets for the group. */

@@ -13,6 +13,7 @@ import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.message.TxnOffsetCommitRequestData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
@@ -21,6 +22,7 @@ import io.barnabas.coordinator.group.common.GroupTimers;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Handles the requests of members of classic groups, and decides who may commit offsets for such a group. */
@@ -35,21 +37,30 @@ public final class ClassicProtocol {
     private final JoinPhase joinPhase;
     private final SyncPhase syncPhase;
 
-    /** @param memberIds random ids */
+    /**
+     * @param replaced returns the tombstones of the empty consumer group with an id, if there is one
+     * @param memberIds random ids
+     */
     public ClassicProtocol(
-            GroupConfig config, ClassicGroups groups, GroupTimers timers, Supplier<Uuid> memberIds, GroupLogger log) {
+            GroupConfig config,
+            ClassicGroups groups,
+            Function<String, List<CoordinatorRecord>> replaced,
+            GroupTimers timers,
+            Supplier<Uuid> memberIds,
+            GroupLogger log) {
         this.config = config;
         this.groups = groups;
         this.timers = timers;
         this.log = log;
         this.sessions = new Sessions(timers);
         Assignments assignments = new Assignments(sessions);
-        this.rebalance = new Rebalance(config, timers, sessions, assignments, log);
+        GroupMetadata metadata = new GroupMetadata(replaced);
+        this.rebalance = new Rebalance(config, timers, sessions, assignments, metadata, log);
         this.membership = new Membership(groups, rebalance, sessions, log);
         sessions.onExpiry(membership);
-        StaticMembers staticMembers = new StaticMembers(rebalance, sessions, log);
+        StaticMembers staticMembers = new StaticMembers(rebalance, sessions, metadata, log);
         this.joinPhase = new JoinPhase(config, groups, rebalance, sessions, staticMembers, memberIds);
-        this.syncPhase = new SyncPhase(groups, rebalance, sessions, assignments, log);
+        this.syncPhase = new SyncPhase(groups, rebalance, sessions, assignments, metadata, log);
     }
 
     /** Starts the sessions of all members. Call once, after all records have been replayed. */
@@ -57,8 +68,8 @@ public final class ClassicProtocol {
         groups.live().forEach(group -> start(group, nowMs));
     }
 
-    /** A consumer group has become a classic group, whose record has just been replayed. */
-    public void onDowngraded(String groupId, long nowMs) {
+    /** The record of a group that is not in memory has been replayed, for example of a former consumer group. */
+    public void onCreated(String groupId, long nowMs) {
         start(groups.load(groupId), nowMs);
     }
 

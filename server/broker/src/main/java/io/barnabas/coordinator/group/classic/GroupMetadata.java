@@ -7,20 +7,26 @@ import io.barnabas.coordinator.group.common.GroupRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Converts a classic group to its record in the offsets topic, and restores members from that record. */
 final class GroupMetadata {
     private static final byte[] NO_BYTES = new byte[0];
 
-    private GroupMetadata() {}
+    private final Function<String, List<CoordinatorRecord>> replaced;
 
-    /** Returns the record of the group with its current assignment. */
-    static CoordinatorRecord record(ClassicGroup group) {
-        return record(group, Map.of());
+    /** @param replaced returns the tombstones that must precede the record of a group */
+    GroupMetadata(Function<String, List<CoordinatorRecord>> replaced) {
+        this.replaced = replaced;
     }
 
-    /** Returns the record of the group with new assignments by member id. Other members keep their assignments. */
-    static CoordinatorRecord record(ClassicGroup group, Map<String, byte[]> assignment) {
+    /** Returns the records of the group with its current assignment. */
+    List<CoordinatorRecord> records(ClassicGroup group) {
+        return records(group, Map.of());
+    }
+
+    /** Returns the records of the group with new assignments by member id. Other members keep their assignments. */
+    List<CoordinatorRecord> records(ClassicGroup group, Map<String, byte[]> assignment) {
         List<MemberMetadata> members = new ArrayList<>(group.size());
         for (ClassicGroupMember member : group.members()) {
             members.add(withoutSubscription(member)
@@ -34,7 +40,9 @@ final class GroupMetadata {
                 .setLeader(group.leaderId())
                 .setCurrentStateTimestamp(group.stateTimestampMs())
                 .setMembers(members);
-        return GroupRecords.groupMetadata(group.id(), value);
+        List<CoordinatorRecord> records = new ArrayList<>(replaced.apply(group.id()));
+        records.add(GroupRecords.groupMetadata(group.id(), value));
+        return records;
     }
 
     static MemberMetadata withoutSubscription(ClassicGroupMember member) {

@@ -18,13 +18,21 @@ final class Rebalance {
     private final GroupTimers timers;
     private final Sessions sessions;
     private final Assignments assignments;
+    private final GroupMetadata metadata;
     private final GroupLogger log;
 
-    Rebalance(GroupConfig config, GroupTimers timers, Sessions sessions, Assignments assignments, GroupLogger log) {
+    Rebalance(
+            GroupConfig config,
+            GroupTimers timers,
+            Sessions sessions,
+            Assignments assignments,
+            GroupMetadata metadata,
+            GroupLogger log) {
         this.config = config;
         this.timers = timers;
         this.sessions = sessions;
         this.assignments = assignments;
+        this.metadata = metadata;
         this.log = log;
     }
 
@@ -121,7 +129,7 @@ final class Rebalance {
         log.info("No members are left in {}", log.where(group));
         // If this fails and the coordinator moves, the last generation is restored, and its sessions expire once more.
         decision.write(
-                List.of(GroupMetadata.record(group)),
+                metadata.records(group),
                 () -> {},
                 error -> log.warn("Failed to write that {} is empty: {}", log.where(group), error.message()));
     }

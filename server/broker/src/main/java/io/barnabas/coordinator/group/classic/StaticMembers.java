@@ -8,7 +8,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class StaticMembers {
     private final Rebalance rebalance;
     private final Sessions sessions;
+    private final GroupMetadata metadata;
     private final GroupLogger log;
 
-    StaticMembers(Rebalance rebalance, Sessions sessions, GroupLogger log) {
+    StaticMembers(Rebalance rebalance, Sessions sessions, GroupMetadata metadata, GroupLogger log) {
         this.rebalance = rebalance;
         this.sessions = sessions;
+        this.metadata = metadata;
         this.log = log;
     }
 
@@ -103,7 +104,7 @@ final class StaticMembers {
         JoinRequest join = requireNonNull(member.awaitedJoin());
         int generation = group.generation();
         decision.write(
-                List.of(GroupMetadata.record(group)),
+                metadata.records(group),
                 () -> {
                     if (isStillWaiting(group, member, join, generation)) {
                         group.takeAwaitedJoin(member);

@@ -24,13 +24,21 @@ final class SyncPhase {
     private final Rebalance rebalance;
     private final Sessions sessions;
     private final Assignments assignments;
+    private final GroupMetadata metadata;
     private final GroupLogger log;
 
-    SyncPhase(ClassicGroups groups, Rebalance rebalance, Sessions sessions, Assignments assignments, GroupLogger log) {
+    SyncPhase(
+            ClassicGroups groups,
+            Rebalance rebalance,
+            Sessions sessions,
+            Assignments assignments,
+            GroupMetadata metadata,
+            GroupLogger log) {
         this.groups = groups;
         this.rebalance = rebalance;
         this.sessions = sessions;
         this.assignments = assignments;
+        this.metadata = metadata;
         this.log = log;
     }
 
@@ -127,7 +135,7 @@ final class SyncPhase {
         group.setAssignmentInFlight(true);
         // If a member joins or leaves before it is written, a rebalance starts and the assignment is dropped.
         decision.write(
-                List.of(GroupMetadata.record(group, assignment)),
+                metadata.records(group, assignment),
                 () -> {
                     if (group.is(ClassicGroupState.COMPLETING_REBALANCE) && group.generation() == generation) {
                         group.transitionTo(ClassicGroupState.STABLE, nowMs);

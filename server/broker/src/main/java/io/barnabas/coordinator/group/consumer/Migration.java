@@ -84,9 +84,7 @@ final class Migration {
         } else {
             upgrade(group, classic, own);
         }
-        if (classic != null) {
-            records.add(GroupRecords.groupTombstone(groupId));
-        }
+        records.addAll(groups.beforeCreation(groupId, classic != null));
         own.forEach(record -> ModernRecords.replay(group, record));
         records.addAll(own);
         return group;
@@ -157,7 +155,7 @@ final class Migration {
         }
     }
 
-    /** The classic record ends the consumer group. It names no leader, so that its coordinator starts a rebalance. */
+    /** The classic record names no leader, so that its coordinator starts a rebalance. */
     private void downgrade(GroupDecision decision, ModernGroup group) {
         if (groups.find(group.id()) != group || !group.hasOnlyClassicMembers()) {
             return;
@@ -175,8 +173,10 @@ final class Migration {
                         group.members().stream().mapToInt(Member::epoch).max().orElseThrow())
                 .setCurrentStateTimestamp(decision.nowMs());
         group.members().forEach(member -> value.members().add(classicMember(member, common.get(0))));
+        List<CoordinatorRecord> records = new ArrayList<>(ModernRecords.deletion(group));
+        records.add(GroupRecords.groupMetadata(group.id(), value));
         decision.write(
-                List.of(GroupRecords.groupMetadata(group.id(), value)),
+                records,
                 () -> log.info(
                         "Consumer group {} has only classic members left, and is a classic group again", group.id()),
                 error -> {

@@ -3,21 +3,29 @@ package io.barnabas.coordinator.group.modern;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupTimers;
+import io.barnabas.coordinator.group.common.StoredGroups;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer groups and share groups of a shard.
  *
- * <p>A classic group's record, or its tombstone, ends such a group of the same id. That is how a group goes back to the classic
- * protocol, and it is what Apache's brokers with ZooKeeper leave behind, because they skip the other records. Those records
- * are then <em>leftovers</em>. They must get tombstones, or the old members would return when the classic record is gone.
+ * <p>Apache Kafka 4 cannot load a log in which a group has a record of another type, not even a tombstone. So the batch that changes
+ * the type of a group has the tombstones of the old type first.
+ *
+ * <p>Apache's brokers with ZooKeeper skip the records of these groups, and write a classic group's record or its tombstone after
+ * them. That ends such a group too. Its records are then <em>leftovers</em>. They must get tombstones, or the old members would
+ * return when the classic record is gone.
  */
 public final class ModernGroups {
     private static final int MAX_TOMBSTONES_PER_TURN = 1_000;
@@ -25,12 +33,14 @@ public final class ModernGroups {
 
     private final Map<String, ModernGroup> groups = new HashMap<>();
     private final Set<RecordKey> leftovers = new LinkedHashSet<>();
+    private final StoredGroups stored;
     private final GroupTimers timers;
 
     private final GroupMemory memory;
     private boolean active;
 
-    public ModernGroups(GroupTimers timers, GroupMemory memory) {
+    public ModernGroups(StoredGroups stored, GroupTimers timers, GroupMemory memory) {
+        this.stored = stored;
         this.timers = timers;
         this.memory = memory;
     }
@@ -86,14 +96,38 @@ public final class ModernGroups {
         return group;
     }
 
-    /** A record of another type of group has been replayed. Returns the group that it ends, if there is one. */
-    public @Nullable ModernGroup end(String groupId) {
+    /** A record of another type of group has been replayed. */
+    public void end(String groupId) {
         ModernGroup ended = groups.remove(groupId);
         if (ended != null) {
             grow(ended, -ended.bytes);
             leftovers.addAll(ModernRecords.keys(ended));
         }
-        return ended;
+    }
+
+    /** The tombstones of the group with this id; none if there is no such group. */
+    public List<CoordinatorRecord> deletion(String groupId) {
+        ModernGroup group = groups.get(groupId);
+        return group == null ? List.of() : ModernRecords.deletion(group);
+    }
+
+    /**
+     * The tombstones that must precede the records of a new group.
+     *
+     * @param endsClassic whether the log may have a classic group of this id
+     */
+    public List<CoordinatorRecord> beforeCreation(String groupId, boolean endsClassic) {
+        List<CoordinatorRecord> records = new ArrayList<>(deletion(groupId));
+        List<CoordinatorRecord> old = leftoversOf(groupId).toList();
+        if (endsClassic || !old.isEmpty()) {
+            records.add(GroupRecords.groupTombstone(groupId));
+        }
+        records.addAll(old);
+        return records;
+    }
+
+    private Stream<CoordinatorRecord> leftoversOf(String groupId) {
+        return leftovers.stream().filter(key -> key.groupId().equals(groupId)).map(RecordKey::tombstone);
     }
 
     /** Writes the tombstones of the leftovers in later events. Call only when the shard is loaded. */
@@ -108,13 +142,26 @@ public final class ModernGroups {
                     "",
                     "",
                     delayMs,
-                    decision -> decision.write(
-                            leftovers.stream()
-                                    .limit(MAX_TOMBSTONES_PER_TURN)
-                                    .map(RecordKey::tombstone)
-                                    .toList(),
-                            this::deleteLeftovers,
-                            error -> deleteLeftovers(RETRY_MS)));
+                    decision ->
+                            decision.write(nextCleanup(), this::deleteLeftovers, error -> deleteLeftovers(RETRY_MS)));
         }
+    }
+
+    /** Deletes leftovers of one group. Its classic record is deleted before them, and written again after them. */
+    private List<CoordinatorRecord> nextCleanup() {
+        List<CoordinatorRecord> records = new ArrayList<>();
+        if (leftovers.isEmpty()) {
+            return records;
+        }
+        String groupId = leftovers.iterator().next().groupId();
+        if (!groups.containsKey(groupId)) {
+            records.add(GroupRecords.groupTombstone(groupId));
+        }
+        leftoversOf(groupId).limit(MAX_TOMBSTONES_PER_TURN).forEach(records::add);
+        CoordinatorRecord classic = stored.groups().get(groupId);
+        if (classic != null && !groups.containsKey(groupId)) {
+            records.add(classic);
+        }
+        return records;
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.modern;
 
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupTimers;
+import io.barnabas.coordinator.group.common.StoredGroups;
 
 /** The parts of a shard that the protocols of Kafka 4's groups share. */
 public record ModernParts(
@@ -11,8 +12,8 @@ public record ModernParts(
         ModernPorts ports,
         GroupTimers timers,
         GroupLogger log) {
-    public static ModernParts create(ModernPorts ports, GroupTimers timers, GroupLogger log) {
-        ModernGroups groups = new ModernGroups(timers, ports.memory());
+    public static ModernParts create(ModernPorts ports, StoredGroups stored, GroupTimers timers, GroupLogger log) {
+        ModernGroups groups = new ModernGroups(stored, timers, ports.memory());
         TargetAssignments targets = new TargetAssignments(groups, ports, timers, log);
         return new ModernParts(groups, targets, new Members(groups, ports, targets, timers, log), ports, timers, log);
     }

@@ -6,6 +6,7 @@ import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.modern.GroupType;
 import io.barnabas.coordinator.group.modern.Members;
 import io.barnabas.coordinator.group.modern.ModernGroup;
+import io.barnabas.coordinator.group.modern.ModernGroups;
 import io.barnabas.coordinator.group.modern.ModernRecords;
 import java.util.List;
 import java.util.function.Function;
@@ -14,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Finds share groups. They never take over the id of another group, even of an empty one, because its offsets mean nothing to them. */
 final class ShareGroups {
     private final Function<String, @Nullable Group> anyGroup;
+    private final ModernGroups groups;
 
-    ShareGroups(Function<String, @Nullable Group> anyGroup) {
+    ShareGroups(Function<String, @Nullable Group> anyGroup, ModernGroups groups) {
         this.anyGroup = anyGroup;
+        this.groups = groups;
     }
 
     /** @throws ApiException GROUP_ID_NOT_FOUND unless there is such a share group */
@@ -34,6 +37,8 @@ final class ShareGroups {
             return find(groupId);
         }
         ModernGroup group = new ModernGroup(groupId, GroupType.SHARE);
+        // Apache Kafka 4 makes a classic group of any offset that it replays, and keeps it after the offset's tombstone.
+        records.addAll(groups.beforeCreation(groupId, true));
         records.addAll(ModernRecords.creation(group, ModernGroup.FIRST_EPOCH));
         return group;
     }

@@ -41,7 +41,7 @@ public final class ShareProtocol {
 
     /** @param anyGroup finds a group of any type by its id */
     public ShareProtocol(ModernParts parts, Function<String, @Nullable Group> anyGroup) {
-        this.groups = new ShareGroups(anyGroup);
+        this.groups = new ShareGroups(anyGroup, parts.groups());
         this.parts = parts;
         this.members = parts.members();
         this.offsets = new ShareOffsets(groups, parts);
