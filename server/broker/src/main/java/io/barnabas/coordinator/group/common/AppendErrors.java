@@ -29,9 +29,13 @@ public final class AppendErrors {
         return append == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : ofGroup(append);
     }
 
+    public static boolean isTooLarge(Errors append) {
+        return append == Errors.MESSAGE_TOO_LARGE || append == Errors.RECORD_LIST_TOO_LARGE;
+    }
+
     /** Why records were not written, for the log and for clients. */
     public static String explain(Errors append) {
-        return append == Errors.MESSAGE_TOO_LARGE || append == Errors.RECORD_LIST_TOO_LARGE
+        return isTooLarge(append)
                 ? "The group's records are too large for __consumer_offsets. Raise max.message.bytes of that topic."
                 : append.message();
     }

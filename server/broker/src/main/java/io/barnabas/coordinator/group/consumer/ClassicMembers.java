@@ -222,6 +222,7 @@ public final class ClassicMembers {
         Errors error = Errors.NONE;
         try {
             Member member = sender(group, request.memberId(), request.groupInstanceId(), request.generationId());
+            Members.throwIfTargetTooLarge(group, member.id());
             members.restartSession(group, member.id(), member.subscription());
             if (mustRejoin(group, member)) {
                 error = Errors.REBALANCE_IN_PROGRESS;

@@ -44,7 +44,7 @@ final class MemberUpdates {
      *
      * @param before the member so far, or the static member that it replaces; null for a new one
      * @param owned what it says that it consumes; null if it does not say
-     * @throws ApiException GROUP_MAX_SIZE_REACHED
+     * @throws ApiException GROUP_MAX_SIZE_REACHED, or UNKNOWN_SERVER_ERROR if its target is too large
      */
     Update update(
             ModernGroup group,
@@ -60,6 +60,9 @@ final class MemberUpdates {
             records.addAll(ModernRecords.removal(group, before));
         }
         Subscription old = before == null ? Subscription.NONE : before.subscription();
+        if (subscription.equals(old)) {
+            Members.throwIfTargetTooLarge(group, memberId);
+        }
         if (before == null || subscription.isLargerThan(old)) {
             ports.memory().throwIfFull();
         }

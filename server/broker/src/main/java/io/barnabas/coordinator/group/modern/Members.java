@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.Group;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupTimers;
@@ -52,6 +53,18 @@ public final class Members {
                     Errors.GROUP_MAX_SIZE_REACHED,
                     "The group has " + maxSize + " members, which is the limit of group." + group.type()
                             + ".max.size.");
+        }
+    }
+
+    /**
+     * Refuses a member that waits for a target which cannot be written. The others get theirs when it has left.
+     *
+     * @throws ApiException UNKNOWN_SERVER_ERROR
+     */
+    public static void throwIfTargetTooLarge(ModernGroup group, String memberId) {
+        if (group.isAssigning() && new ModernGroup.Oversized(memberId, group.epoch).equals(group.oversized)) {
+            throw new ApiException(
+                    AppendErrors.ofHeartbeat(Errors.MESSAGE_TOO_LARGE), AppendErrors.explain(Errors.MESSAGE_TOO_LARGE));
         }
     }
 

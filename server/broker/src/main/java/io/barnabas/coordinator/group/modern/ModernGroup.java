@@ -50,6 +50,12 @@ public final class ModernGroup implements Group {
 
     /** Not persisted: the {@code topicsVersion} of the image with which the hash was last compared. */
     long checkedTopicsVersion = -1;
+    /** Not persisted: the member whose target was too large to be written, and the epoch of that target. */
+    @Nullable
+    Oversized oversized;
+
+    record Oversized(String memberId, int epoch) {}
+
     /** Not persisted: the last search for the topics of each regular expression that has subscribers. */
     private final Map<String, RegexSearch> regexSearches = new HashMap<>();
 

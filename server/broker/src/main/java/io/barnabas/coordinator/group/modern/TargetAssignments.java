@@ -61,8 +61,11 @@ public final class TargetAssignments {
             MetadataImage image,
             @Nullable StateTopics stateTopics) {}
 
-    /** @param changed the records of the members whose target changes, by member id */
-    private record Result(int epoch, long metadataHash, Map<String, CoordinatorRecord> changed) {}
+    /**
+     * @param changed the records of the members whose target changes, by member id
+     * @param largest the one of them with the most partitions; empty if there is none
+     */
+    private record Result(int epoch, long metadataHash, Map<String, CoordinatorRecord> changed, String largest) {}
 
     public TargetAssignments(ModernGroups groups, ModernPorts ports, GroupTimers timers, GroupLogger log) {
         this.groups = groups;
@@ -191,15 +194,21 @@ public final class TargetAssignments {
         }
         List<NavigableSet<PartitionId>> targets = job.assignor.assign(subscribers);
         Map<String, CoordinatorRecord> changed = new LinkedHashMap<>();
+        String largest = "";
+        int most = 0;
         for (int i = 0; i < targets.size(); i++) {
             Input member = job.members.get(i);
             if (!targets.get(i).equals(member.target)) {
                 changed.put(member.memberId, ModernRecords.target(group, member.memberId, targets.get(i)));
+                if (targets.get(i).size() > most) {
+                    largest = member.memberId;
+                    most = targets.get(i).size();
+                }
             }
         }
         Map<Uuid, Integer> allTopics = new HashMap<>();
         resolved.values().forEach(allTopics::putAll);
-        return new Result(job.epoch, hash(allTopics), changed);
+        return new Result(job.epoch, hash(allTopics), changed, largest);
     }
 
     /**
@@ -261,7 +270,12 @@ public final class TargetAssignments {
                         update(current, decision.nowMs());
                     }
                 },
-                error -> onFailed(group.id(), AppendErrors.explain(error)));
+                error -> {
+                    if (AppendErrors.isTooLarge(error)) {
+                        group.oversized = new ModernGroup.Oversized(result.largest, result.epoch);
+                    }
+                    onFailed(group.id(), AppendErrors.explain(error));
+                });
     }
 
     private void onFailed(String groupId, String reason) {

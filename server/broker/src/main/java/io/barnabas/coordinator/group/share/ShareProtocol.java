@@ -135,6 +135,9 @@ public final class ShareProtocol {
                 request.subscribedTopicNames() == null
                         ? old.topics()
                         : Subscription.sorted(request.subscribedTopicNames()));
+        if (subscription.equals(old)) {
+            Members.throwIfTargetTooLarge(group, memberId);
+        }
         if (before == null || subscription.isLargerThan(old)) {
             parts.ports().memory().throwIfFull();
         }

@@ -329,6 +329,31 @@ class ConsumerProtocolTest {
     }
 
     @Test
+    void shouldTellOnlyTheMemberWhoseTargetIsTooLarge() {
+        // Given
+        group.settle(a);
+        runner.setTopic("huge", 50);
+        ConsumerGroupHeartbeatRequestData join = b.request().setSubscribedTopicNames(List.of("huge"));
+        b.epoch = group.send(join).response().memberEpoch();
+
+        // When
+        runner.nextAppendError = Errors.MESSAGE_TOO_LARGE;
+        runner.waitMs(1);
+
+        // Then
+        var response = group.send(join.setMemberEpoch(b.epoch)).response();
+        assertEquals(Errors.UNKNOWN_SERVER_ERROR.code(), response.errorCode());
+        assertTrue(response.errorMessage().contains("max.message.bytes"));
+        assertEquals(Errors.NONE, a.step());
+
+        // When the limit has been raised
+        runner.waitMs(1_000);
+
+        // Then
+        assertEquals(Errors.NONE, errorOf(join));
+    }
+
+    @Test
     void shouldDeleteWhatApacheLeavesBehindSoThatOldMembersCannotReturn() {
         // Given
         group.settle(a);
