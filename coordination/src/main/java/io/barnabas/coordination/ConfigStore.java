@@ -45,7 +45,7 @@ public interface ConfigStore {
      * Changes the overrides of a resource and notifies all brokers. After a concurrent write, the change is applied
      * again, so it must depend on its argument only. An exception from it fails the future.
      *
-     * @return the overrides written; also fails if concurrent writes win too often
+     * @return the overrides written; fails with REQUEST_TIMED_OUT if there are too many concurrent changes
      */
     CompletableFuture<Map<String, String>> alter(ConfigEntity entity, UnaryOperator<Map<String, String>> change);
 

@@ -11,8 +11,6 @@ import io.barnabas.metadata.ConfigEntity;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +27,9 @@ final class GroupConfigWrites {
     private static final String FOLDER = ConfigZNode.typePath(ConfigEntity.GROUPS);
 
     private final MetadataStore store;
-    private final AtomicReference<CompletableFuture<?>> last =
-            new AtomicReference<>(CompletableFuture.completedFuture(null));
 
     GroupConfigWrites(MetadataStore store) {
         this.store = store;
-    }
-
-    /** Runs one change at a time. Otherwise the new groups of one request would conflict on the version of the folder. */
-    <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> change) {
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        CompletableFuture<T> result = last.getAndSet(ended).thenCompose(nothing -> change.get());
-        result.whenComplete((value, thrown) -> ended.complete(null));
-        return result;
     }
 
     /**

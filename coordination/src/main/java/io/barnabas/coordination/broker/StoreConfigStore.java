@@ -31,12 +31,15 @@ import org.slf4j.LoggerFactory;
 public final class StoreConfigStore implements ConfigStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfigStore.class);
     private static final int MAX_ATTEMPTS = 10;
+    /** A conflict means that another broker has written its change, and that broker may have many more in its queue. */
+    private static final int MAX_ATTEMPTS_ON_CONFLICT = 200;
 
     private final MetadataStore store;
     private final ConfigChanges changes;
     private final UnusedConfigs unused;
     private final ExtraTopicConfigs extras;
     private final GroupConfigWrites groups;
+    private final ChangeQueues queues;
 
     /** For commands, which add no listener. The timer then never starts its thread. */
     public StoreConfigStore(MetadataStore store, Time time) {
@@ -50,6 +53,7 @@ public final class StoreConfigStore implements ConfigStore {
         this.unused = new UnusedConfigs(store);
         this.extras = new ExtraTopicConfigs(store);
         this.groups = new GroupConfigWrites(store);
+        this.queues = new ChangeQueues(time);
     }
 
     /**
@@ -149,13 +153,12 @@ public final class StoreConfigStore implements ConfigStore {
     /** @param checks the change is written only if they hold */
     CompletableFuture<Map<String, String>> alter(
             ConfigEntity entity, UnaryOperator<Map<String, String>> change, List<Write> checks) {
-        if (isGroup(entity)) {
-            return groups.enqueue(() -> alter(entity, change, checks, null, MAX_ATTEMPTS));
-        }
-        return alter(entity, change, checks, null, MAX_ATTEMPTS)
+        // Groups share a queue, because new ones conflict on the version of their folder.
+        String key = isGroup(entity) ? entity.type() : entity.path();
+        return queues.run(key, () -> alter(entity, change, checks, null, 1)
                 .thenCompose(after -> after.isEmpty()
                         ? unused.delete(entity).thenApply(nothing -> after)
-                        : CompletableFuture.completedFuture(after));
+                        : CompletableFuture.completedFuture(after)));
     }
 
     /** @param unsure what an attempt whose reply was lost has tried to write */
@@ -164,7 +167,7 @@ public final class StoreConfigStore implements ConfigStore {
             UnaryOperator<Map<String, String>> change,
             List<Write> checks,
             @Nullable Map<String, String> unsure,
-            int attempts) {
+            int attempt) {
         return stored(entity, hasExtras(entity)).thenCompose(stored -> {
             Map<String, String> before = stored.configs();
             if (stored.node() != null && before.equals(unsure)) {
@@ -176,7 +179,7 @@ public final class StoreConfigStore implements ConfigStore {
                             Stream.concat(checks.stream(), writes.stream()).toList()))
                     .handle((results, thrown) -> thrown == null
                             ? CompletableFuture.completedFuture(after)
-                            : again(entity, change, checks, after, attempts, thrown))
+                            : again(entity, change, checks, after, attempt, thrown))
                     .thenCompose(next -> next);
         });
     }
@@ -186,16 +189,19 @@ public final class StoreConfigStore implements ConfigStore {
             UnaryOperator<Map<String, String>> change,
             List<Write> checks,
             Map<String, String> after,
-            int attempts,
+            int attempt,
             Throwable thrown) {
         Code code = MetadataStoreException.codeOf(thrown);
-        if (attempts == 1 || code == Code.NO_AUTH || code == Code.OTHER) {
-            return CompletableFuture.failedFuture(thrown);
+        // A check that has failed, such as the balancer's fence, would fail again.
+        boolean conflict = checks.isEmpty() && (code == Code.BAD_VERSION || code == Code.NODE_EXISTS);
+        int maxAttempts = conflict ? MAX_ATTEMPTS_ON_CONFLICT : MAX_ATTEMPTS;
+        if (attempt >= maxAttempts || code == Code.NO_AUTH || code == Code.OTHER) {
+            return CompletableFuture.failedFuture(conflict ? ChangeQueues.busy() : thrown);
         }
         Map<String, String> unsure = code.isAmbiguous() ? after : null;
         CompletableFuture<Void> ready =
                 code == Code.NO_NODE ? createFolders(entity) : CompletableFuture.completedFuture(null);
-        return ready.thenCompose(nothing -> alter(entity, change, checks, unsure, attempts - 1));
+        return ready.thenCompose(nothing -> alter(entity, change, checks, unsure, attempt + 1));
     }
 
     private CompletableFuture<List<Write>> writes(Stored stored, Map<String, String> after) {

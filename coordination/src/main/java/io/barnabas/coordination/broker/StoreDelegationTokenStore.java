@@ -30,12 +30,14 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
 
     private final MetadataStore store;
     private final ChangeFollower follower;
+    private final ChangeQueues queues;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     /** Null until the tokens are followed. */
     private volatile @Nullable Listener listener;
 
     StoreDelegationTokenStore(MetadataStore store, Time time, ScheduledExecutorService timer, Metrics metrics) {
         this.store = store;
+        this.queues = new ChangeQueues(time);
         NotificationFolder folder = new NotificationFolder(
                 store,
                 time,
@@ -92,7 +94,7 @@ final class StoreDelegationTokenStore implements DelegationTokenStore {
     @Override
     public CompletableFuture<Optional<DelegationToken>> alter(
             String tokenId, UnaryOperator<Optional<DelegationToken>> change) {
-        return alter(tokenId, change, MAX_ATTEMPTS);
+        return queues.run(tokenId, () -> alter(tokenId, change, MAX_ATTEMPTS));
     }
 
     private CompletableFuture<Optional<DelegationToken>> alter(

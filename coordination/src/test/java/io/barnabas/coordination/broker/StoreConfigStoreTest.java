@@ -54,6 +54,34 @@ class StoreConfigStoreTest {
     }
 
     @Test
+    void shouldApplyAllConcurrentChangesOfAnEntityThroughSeveralBrokers() {
+        // Given
+        Queue<Runnable> network = new ArrayDeque<>();
+        InMemoryMetadataServer distant = new InMemoryMetadataServer(network::add, () -> 0);
+        List<StoreConfigStore> brokers = List.of(
+                new StoreConfigStore(distant.connect(), Time.SYSTEM),
+                new StoreConfigStore(distant.connect(), Time.SYSTEM));
+        List<CompletableFuture<Map<String, String>>> changes = new ArrayList<>();
+
+        // When
+        for (int i = 0; i < 300; i++) {
+            String key = "key" + i;
+            changes.add(brokers.get(i % 2).alter(ConfigEntity.user("alice"), present -> {
+                Map<String, String> next = new HashMap<>(present);
+                next.put(key, "1");
+                return next;
+            }));
+        }
+        while (!network.isEmpty()) {
+            network.remove().run();
+        }
+
+        // Then
+        assertEquals(
+                300, changes.stream().map(change -> change.join().size()).distinct().count());
+    }
+
+    @Test
     void shouldStoreCredentialsBeforeTheFirstBrokerStarts() {
         // Given
         assertEquals(Map.of(), configs.readAll("users").join());
