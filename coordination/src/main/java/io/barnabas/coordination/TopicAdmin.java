@@ -61,6 +61,9 @@ public interface TopicAdmin {
     /** Marks topics for deletion; the controller then deletes them. The future's value is the topic's id, if any. */
     Map<String, CompletableFuture<Optional<Uuid>>> deleteTopics(Collection<String> topics);
 
+    /** Completes when a marked topic's name is free again, or when the time is up, or when that cannot be read. */
+    CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs);
+
     /** Adds partitions, topic by topic, each with its own outcome. */
     Map<String, CompletableFuture<Void>> createPartitions(Collection<NewPartitions> topics, boolean validateOnly);
 }

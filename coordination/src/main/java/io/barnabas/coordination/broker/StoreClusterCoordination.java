@@ -97,7 +97,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         this.environment = environment;
         this.timer = environment.threads().loop("coordination-timer");
         this.registry = new BrokerRegistry(store, environment, timer);
-        this.topicAdmin = new StoreTopicAdmin(store, environment, topicAdminConfig);
+        this.topicAdmin = new StoreTopicAdmin(store, environment, timer, topicAdminConfig);
         this.configStore = new StoreConfigStore(store, environment.time(), timer, environment.metrics());
         registry.setVanishedListener(this::onRegistrationRemoved);
         store.addSessionStateListener(new Sessions());

@@ -35,6 +35,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,13 +47,19 @@ final class StoreTopicAdmin implements TopicAdmin {
 
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
+    private final ScheduledExecutorService timer;
     private final TopicAdminConfig config;
     private final ExtraTopicConfigs extras;
     private final StoreEncryptionRules encryption;
 
-    StoreTopicAdmin(MetadataStore store, CoordinationEnvironment environment, TopicAdminConfig config) {
+    StoreTopicAdmin(
+            MetadataStore store,
+            CoordinationEnvironment environment,
+            ScheduledExecutorService timer,
+            TopicAdminConfig config) {
         this.store = store;
         this.environment = environment;
+        this.timer = timer;
         this.config = config;
         this.extras = new ExtraTopicConfigs(store);
         this.encryption = new StoreEncryptionRules(store);
@@ -247,6 +256,19 @@ final class StoreTopicAdmin implements TopicAdmin {
                             List.of())
                     .thenApply(done -> topicId);
         });
+    }
+
+    /** The mark is the last znode that the controller deletes, and nothing else changes it. */
+    @Override
+    public CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        Future<?> timeout = timer.schedule(() -> ended.complete(null), timeoutMs, TimeUnit.MILLISECONDS);
+        store.get(DeleteTopicsZNode.path(topic), path -> ended.complete(null)).whenComplete((mark, thrown) -> {
+            if (thrown != null) {
+                ended.complete(null);
+            }
+        });
+        return ended.thenRun(() -> timeout.cancel(false));
     }
 
     @Override

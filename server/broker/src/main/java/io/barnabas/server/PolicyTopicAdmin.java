@@ -55,6 +55,11 @@ record PolicyTopicAdmin(TopicAdmin store, TopicPolicy policy) implements TopicAd
     }
 
     @Override
+    public CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs) {
+        return store.awaitDeletion(topic, timeoutMs);
+    }
+
+    @Override
     public Map<String, CompletableFuture<Void>> createPartitions(
             Collection<NewPartitions> topics, boolean validateOnly) {
         return store.createPartitions(topics, validateOnly);

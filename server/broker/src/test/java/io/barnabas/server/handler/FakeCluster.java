@@ -104,6 +104,14 @@ public final class FakeCluster implements TopicAdmin, ConfigStore, ProducerIdAll
         return id;
     }
 
+    /** Completes when the names of deleted topics are free again. */
+    volatile CompletableFuture<Void> namesFree = CompletableFuture.completedFuture(null);
+
+    @Override
+    public CompletableFuture<Void> awaitDeletion(String topic, long timeoutMs) {
+        return namesFree;
+    }
+
     @Override
     public synchronized Map<String, CompletableFuture<Optional<Uuid>>> deleteTopics(Collection<String> topics) {
         Map<String, CompletableFuture<Optional<Uuid>>> outcomes = new LinkedHashMap<>();

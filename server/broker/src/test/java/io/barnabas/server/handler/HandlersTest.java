@@ -39,6 +39,7 @@ import io.barnabas.server.metadata.MetadataWaits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
@@ -294,6 +295,26 @@ class HandlersTest {
         // Without time to wait for leaders, the request times out unless they are elected at once.
         Errors once = Errors.forCode(response.topics().get(1).errorCode());
         assertTrue(once == Errors.REQUEST_TIMED_OUT || once == Errors.NONE, once.name());
+    }
+
+    @Test
+    void shouldConfirmADeletionOnlyWhenTheNameIsFree() {
+        // Given
+        broker.cluster.create("orders", 1);
+        broker.cluster.namesFree = new CompletableFuture<>();
+        DeleteTopicsRequestData deletion =
+                new DeleteTopicsRequestData().setTopicNames(List.of("orders")).setTimeoutMs(60_000);
+
+        // When
+        FakeContext context = ask(ApiKeys.DELETE_TOPICS, 5, deletion);
+        MetadataWaits waits = new MetadataWaits(broker.metadataCache, timer);
+        assertTrue(waits.await(image -> image.topic("orders") == null, 60_000).join());
+
+        // Then
+        assertNull(context.response);
+        broker.cluster.namesFree.complete(null);
+        DeleteTopicsResponseData deleted = context.awaited().response();
+        assertEquals(Errors.NONE.code(), deleted.responses().get(0).errorCode());
     }
 
     @Test

@@ -31,11 +31,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** DeleteTopics 0 to 6, by name or id, at the controller. Answers when the cluster does not know the topics any more. */
+/**
+ * DeleteTopics 0 to 6, by name or id, at the controller. Answers when the cluster does not know the topics any more, and their
+ * names can be used again. A replica that cannot be deleted yet keeps its name in use, but does not fail the request.
+ */
 public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsRequestData> {
     private static final short FIRST_VERSION_BY_TOPIC_ID = 6;
     private static final short FIRST_VERSION_WITH_STRICT_QUOTA = 5;
     private static final short FIRST_VERSION_WITH_DELETION_DISABLED = 3;
+    private static final long MAX_WAIT_FOR_NAME_MS = 10_000;
 
     private final TopicAdmin topicAdmin;
     private final MetadataCache metadataCache;
@@ -105,7 +109,7 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
         Futures.allSettled(deletions.values())
                 .thenCompose(nothing -> {
                     deletions.forEach((name, deletion) -> note(existing.get(name), deletion));
-                    return awaitAbsence(existing.values(), request.timeoutMs());
+                    return awaitAbsence(existing.values(), image, request.timeoutMs());
                 })
                 .whenComplete((nothing, failure) -> {
                     if (failure != null) {
@@ -190,7 +194,8 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
         }
     }
 
-    private CompletableFuture<Void> awaitAbsence(Iterable<DeletableTopicResult> results, long timeoutMs) {
+    private CompletableFuture<Void> awaitAbsence(
+            Iterable<DeletableTopicResult> results, MetadataImage before, long timeoutMs) {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         for (DeletableTopicResult result : results) {
             if (result.errorCode() != Errors.NONE.code()) {
@@ -203,8 +208,17 @@ public final class DeleteTopicsHandler implements RequestHandler<DeleteTopicsReq
                     result.setErrorCode(Errors.REQUEST_TIMED_OUT.code());
                 }
             }));
+            if (timeoutMs > 0 && areAllReplicasLive(before, name)) {
+                // Half of the time, so that the client still gets the answer.
+                ends.add(topicAdmin.awaitDeletion(name, Math.min(timeoutMs / 2, MAX_WAIT_FOR_NAME_MS)));
+            }
         }
         return Futures.allSettled(ends);
+    }
+
+    private static boolean areAllReplicasLive(MetadataImage image, String name) {
+        return image.topic(name).partitions().stream()
+                .allMatch(partition -> image.brokers().keySet().containsAll(partition.replicas()));
     }
 
     /** Deleted, or already created again with the same name. */
