@@ -106,6 +106,10 @@ public final class KafkaController {
         return elections.verdicts(election);
     }
 
+    public void setAssignmentLimit(AssignmentLimit limit) {
+        reassignment.setLimit(limit);
+    }
+
     /** Returns the errors of reassignments that cannot begin. Call when the request is decided. */
     public Map<TopicPartition, Optional<ApiException>> reassignmentVerdicts(
             Map<TopicPartition, Optional<List<Integer>>> targets) {

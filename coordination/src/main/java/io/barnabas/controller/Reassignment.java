@@ -37,17 +37,56 @@ import java.util.TreeSet;
 final class Reassignment {
     private final ControllerContext context;
     private final PartitionStateMachine states;
+    private AssignmentLimit limit = (topic, partitions) -> Optional.empty();
 
     Reassignment(ControllerContext context, PartitionStateMachine states) {
         this.context = context;
         this.states = states;
     }
 
+    void setLimit(AssignmentLimit newLimit) {
+        limit = newLimit;
+    }
+
     /** Returns an error for each reassignment that is impossible, and nothing for the others. */
     Map<TopicPartition, Optional<ApiException>> verdicts(Map<TopicPartition, Optional<List<Integer>>> targets) {
         Map<TopicPartition, Optional<ApiException>> verdicts = new TreeMap<>();
-        targets.forEach((partition, target) -> verdicts.put(partition, verdict(partition, target, true)));
+        Map<TopicPartition, ReplicaAssignment> valid = new TreeMap<>();
+        targets.forEach((partition, target) -> {
+            Optional<ApiException> fault = verdict(partition, target, true);
+            verdicts.put(partition, fault);
+            if (fault.isEmpty()) {
+                valid.put(partition, next(context.assignment(partition).orElseThrow(), target));
+            }
+        });
+        tooLarge(valid).forEach((partition, refusal) -> verdicts.put(partition, Optional.of(refusal)));
         return verdicts;
+    }
+
+    /** Returns an error for all moves of each topic that the store could not hold with them. Cancelling is always possible. */
+    private Map<TopicPartition, ApiException> tooLarge(Map<TopicPartition, ReplicaAssignment> wanted) {
+        Map<String, Optional<ApiException>> byTopic = new TreeMap<>();
+        Map<TopicPartition, ApiException> refusals = new TreeMap<>();
+        wanted.forEach((partition, next) -> {
+            if (next.isBeingReassigned()) {
+                byTopic.computeIfAbsent(partition.topic(), topic -> limit.refusal(topic, stored(topic, wanted)))
+                        .ifPresent(refusal -> refusals.put(partition, refusal));
+            }
+        });
+        return refusals;
+    }
+
+    /** The topic in the store after these changes. A move that is completing is still there, with at most all replicas added. */
+    private Map<Integer, ReplicaAssignment> stored(String topic, Map<TopicPartition, ReplicaAssignment> changes) {
+        Map<Integer, ReplicaAssignment> partitions = new TreeMap<>();
+        for (TopicPartition partition : context.partitionsOf(topic)) {
+            Set<Integer> leaving = context.completingReassignments().get(partition);
+            ReplicaAssignment now = leaving == null
+                    ? context.assignment(partition).orElseThrow()
+                    : ReplicaAssignment.of(List.copyOf(leaving)).reassignTo(context.replicas(partition));
+            partitions.put(partition.partition(), changes.getOrDefault(partition, now));
+        }
+        return partitions;
     }
 
     private Optional<ApiException> verdict(TopicPartition partition, Optional<List<Integer>> target, boolean mustLive) {
@@ -94,9 +133,10 @@ final class Reassignment {
      */
     Decision onRequested(Map<TopicPartition, Optional<List<Integer>>> targets) {
         Map<TopicPartition, ReplicaAssignment> begun = new TreeMap<>();
-        targets.forEach((partition, target) -> {
-            if (verdict(partition, target, true).isEmpty()) {
-                begun.put(partition, next(context.assignment(partition).orElseThrow(), target));
+        verdicts(targets).forEach((partition, refusal) -> {
+            if (refusal.isEmpty()) {
+                ReplicaAssignment now = context.assignment(partition).orElseThrow();
+                begun.put(partition, next(now, requireNonNull(targets.get(partition))));
             }
         });
         Set<TopicPartition> superseded = new TreeSet<>(begun.keySet());
@@ -125,6 +165,9 @@ final class Reassignment {
                 dropped.add(partition);
             }
         });
+        Set<TopicPartition> refused = tooLarge(begun).keySet();
+        begun.keySet().removeAll(refused);
+        dropped.addAll(refused);
         return begin(begun, dropped, List.of(new ControllerRecord.LegacyReassignmentsObserved(targets)));
     }
 

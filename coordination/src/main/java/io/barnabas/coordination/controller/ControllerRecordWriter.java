@@ -2,6 +2,7 @@ package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.controller.ControllerRecord;
 import io.barnabas.controller.ControllerRecord.Persisted;
 import io.barnabas.coordination.store.AssignmentWriter;
@@ -23,10 +24,13 @@ import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -148,6 +152,14 @@ final class ControllerRecordWriter {
                 .toList();
     }
 
+    /** Returns the error for the client if the topic's znode would be too large with these replicas. */
+    Optional<ApiException> refusal(String topic, Map<Integer, ReplicaAssignment> partitions) {
+        // All ids have the same length.
+        byte[] data = TopicZNode.encode(new TopicAssignment(topic, Optional.of(Uuid.ZERO_UUID), partitions));
+        return store.refusal(
+                List.of(fenced.fence(), Write.setData(TopicZNode.path(topic), data, MetadataStore.ANY_VERSION)));
+    }
+
     /** Assigns an id to a topic that was created without one (KIP-516). */
     CompletableFuture<TopicAssignment> assignTopicId(TopicAssignment topic, int version, Uuid topicId) {
         TopicAssignment identified = topic.withTopicId(topicId);
@@ -249,12 +261,11 @@ final class ControllerRecordWriter {
                         }
                         deletes.add(fenced.delete(paths));
                     }
-                    deletes.add(removeExtraConfigs(topic));
                     // The deletion mark is removed last, so that an interrupted deletion is resumed.
                     String config = ConfigZNode.path(ConfigEntity.topic(topic));
                     String mark = DeleteTopicsZNode.path(topic);
-                    CompletableFuture<Void> last = fenced.delete(
-                            List.of(TopicPartitionZNode.partitionsPath(topic), TopicZNode.path(topic), config, mark));
+                    CompletableFuture<Void> last = removeExtraConfigs(topic).thenCompose(nothing -> fenced.delete(
+                            List.of(TopicPartitionZNode.partitionsPath(topic), TopicZNode.path(topic), config, mark)));
                     deletes.add(last);
                     // Some znodes may be missing, or have foreign children.
                     return Futures.all(deletes)

@@ -195,6 +195,7 @@ final class ControllerTerm {
         disconnect();
         kafka = new KafkaController(
                 config.brokerId(), config.interBrokerListenerName(), protocol, config.deleteTopicEnable());
+        kafka.setAssignmentLimit(writer::refusal);
         busy = false;
         unwatchedTopics = state.image().topicNames();
         tasks.addFirst(followUp(new ControllerEvent.Startup(state)));

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import io.barnabas.common.protocol.ApiException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -151,6 +152,11 @@ public interface MetadataStore extends AutoCloseable {
      * large for the store is not sent, and fails with an {@link io.barnabas.common.protocol.ApiException} for the client.
      */
     CompletableFuture<List<WriteResult>> multi(List<Write> writes);
+
+    /** Returns the error with which {@link #multi} would fail, if the transaction is too large. */
+    default Optional<ApiException> refusal(List<Write> writes) {
+        return Optional.empty();
+    }
 
     /** Lets later reads see all that other clients have written so far. Only a store with several servers can lag. */
     default CompletableFuture<Void> sync() {

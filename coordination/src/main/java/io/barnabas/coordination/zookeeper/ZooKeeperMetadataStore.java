@@ -231,15 +231,21 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     }
 
     @Override
+    public Optional<ApiException> refusal(List<Write> writes) {
+        Optional<ApiException> refusal = limit.refusal(writes);
+        // Some responses have no field for the message.
+        refusal.ifPresent(error -> LOG.warn("Refused a write: {}", error.getMessage()));
+        return refusal;
+    }
+
+    @Override
     public CompletableFuture<List<WriteResult>> multi(List<Write> writes) {
         if (writes.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
         List<Write> fixed = List.copyOf(writes);
-        Optional<ApiException> refusal = limit.refusal(fixed);
+        Optional<ApiException> refusal = refusal(fixed);
         if (refusal.isPresent()) {
-            // Some responses have no field for the message.
-            LOG.warn("Refused a write: {}", refusal.get().getMessage());
             return CompletableFuture.failedFuture(refusal.get());
         }
         boolean ephemeral = fixed.stream().anyMatch(w -> w instanceof Write.Create create && create.ephemeral());

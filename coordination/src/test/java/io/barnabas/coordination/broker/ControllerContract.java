@@ -18,6 +18,7 @@ import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.controller.PartitionAndReplica;
@@ -30,6 +31,7 @@ import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.EncryptionRules.Limits;
 import io.barnabas.coordination.RegistrationMemory;
+import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.coordination.TopicAdmin.NewPartitions;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
@@ -52,6 +54,8 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +99,8 @@ abstract class ControllerContract {
 
     /** min.insync.replicas of the brokers that join from now on. */
     private int minIsr = 1;
+    /** Set before a broker joins; 0 for no limit. */
+    private int maxTopicBytes;
 
     private ClusterCoordination join(int id) {
         return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1)), List.of()));
@@ -123,7 +129,9 @@ abstract class ControllerContract {
                 new SystemThreads(),
                 metrics.get(id));
         ClusterCoordination cluster = new StoreClusterCoordination(
-                connect(), environment, new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
+                maxTopicBytes == 0 ? connect() : limited(connect()),
+                environment,
+                new TopicAdminConfig(1, (short) 1, (topic, configs) -> {}));
         started.add(cluster);
         clusters.put(id, cluster);
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host" + id, 9092 + id);
@@ -779,6 +787,76 @@ abstract class ControllerContract {
                                 .get(0)
                                 .errorCode())
                         .name());
+    }
+
+    @Test
+    void shouldFreeTheNameOfADeletedTopic() {
+        // Given
+        controllerOfT();
+        TopicAdmin admin = clusters.get(0).topicAdmin();
+
+        // When
+        Await.value(admin.deleteTopics(List.of("t")).get("t"));
+        Await.value(admin.awaitDeletion("t", 600_000));
+
+        // Then
+        Await.value(admin.createTopics(List.of(new NewTopic("t", 2, (short) 1, Map.of(), Map.of())), false)
+                .get("t"));
+        Await.until("the new t is known", () -> brokers.knows(2, "t", 2));
+    }
+
+    @Test
+    void shouldStopWaitingForADeletionThatDoesNotEnd() {
+        // Given no controller
+        TopicAdmin admin = join(0).topicAdmin();
+        Await.value(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1, Map.of(), Map.of())), false)
+                .get("t"));
+        Await.value(admin.deleteTopics(List.of("t")).get("t"));
+
+        // When
+        Await.value(admin.awaitDeletion("t", 1));
+
+        // Then
+        assertTrue(exists(connect(), "/brokers/topics/t"));
+    }
+
+    /** A store whose znodes of topics are limited to {@link #maxTopicBytes}. */
+    private MetadataStore limited(MetadataStore store) {
+        InvocationHandler handler = (proxy, method, args) -> {
+            if (method.getName().equals("refusal")
+                    && ((List<?>) args[0]).get(1) instanceof Write.SetData set
+                    && set.data().length > maxTopicBytes) {
+                return Optional.of(new ApiException(Errors.INVALID_REQUEST, "too large"));
+            }
+            return method.invoke(store, args);
+        };
+        return (MetadataStore)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MetadataStore.class}, handler);
+    }
+
+    @Test
+    void shouldRefuseAReassignmentThatIsTooLargeForItsZnode() {
+        // Given
+        maxTopicBytes = 130;
+        Controller controller = controllerOfT();
+        MetadataStore store = connect();
+        String before = replicas(store);
+
+        // When
+        var answer = Await.value(controller.alterPartitionReassignments(reassign(List.of(2, 1))));
+
+        // Then
+        assertEquals("too large", answer.responses().get(0).partitions().get(0).errorMessage());
+        assertEquals(before, replicas(store));
+
+        // When it is in the old znode
+        byte[] json = "{\"version\":1,\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[2,1]}]}"
+                .getBytes(StandardCharsets.UTF_8);
+        Await.value(store.multi(List.of(Write.create(ReassignPartitionsZNode.PATH, json))));
+
+        // Then
+        Await.until("the znode is gone", () -> !exists(store, ReassignPartitionsZNode.PATH));
+        assertEquals(before, replicas(store));
     }
 
     @Test
