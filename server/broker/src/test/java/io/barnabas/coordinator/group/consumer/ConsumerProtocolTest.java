@@ -354,6 +354,40 @@ class ConsumerProtocolTest {
     }
 
     @Test
+    void shouldWriteTheTombstonesBeforeTheClassicRecordOfADowngrade() {
+        // Given
+        group.settle(a);
+        group.settle(a, group.new Classic());
+
+        // When
+        a.leave();
+        runner.waitMs(1);
+
+        // Then
+        assertEndsWithOnlyAClassicRecord();
+    }
+
+    @Test
+    void shouldWriteTheTombstonesOfAnEmptyGroupBeforeTheClassicGroupThatReplacesIt() {
+        // Given
+        group.settle(a);
+        a.leave();
+
+        // When
+        group.settle(group.new Classic());
+
+        // Then
+        assertEndsWithOnlyAClassicRecord();
+    }
+
+    private void assertEndsWithOnlyAClassicRecord() {
+        assertEquals(
+                GroupRecords.GROUP_METADATA_KEY_VERSION,
+                runner.log.get(runner.log.size() - 1).keyVersion());
+        assertEquals(Set.of(GroupRecords.GROUP_METADATA_KEY_VERSION), liveKeyTypes());
+    }
+
+    @Test
     void shouldDeleteWhatApacheLeavesBehindSoThatOldMembersCannotReturn() {
         // Given
         group.settle(a);

@@ -45,7 +45,7 @@ public final class RandomHistory {
 
     public void step() {
         Consumers.Client client = clients.get(random.nextInt(clients.size()));
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(21)) {
             case 0, 1, 2 -> client.step();
             case 3, 4 -> group.settle(client);
             case 5, 6 -> client.leave();
@@ -54,14 +54,25 @@ public final class RandomHistory {
             case 9 -> group.commit("", -1, random.nextInt(4));
             case 10 -> group.commit(client.id, client.epoch, random.nextInt(4));
             case 11 -> shareHeartbeat(random.nextInt(2) - 1);
-            case 12 -> runner.run(shard -> shard.deleteGroup(group.from(2), "g", result -> {}));
+            case 12 -> delete();
             case 13 -> runner.run(shard -> shard.expireOffsets(runner.nowMs() + 100_000_000));
             case 14 -> runner.crash();
             case 15 -> runner.nextAppendError = Errors.NOT_ENOUGH_REPLICAS;
             case 16 -> visitApacheWithZooKeeper();
             case 17 -> runner.waitMs(1_000);
+            case 18 -> reuseForShareGroup();
             default -> runner.waitMs(100_000);
         }
+    }
+
+    private void delete() {
+        runner.run(shard -> shard.deleteGroup(group.from(2), "g", result -> {}));
+    }
+
+    private void reuseForShareGroup() {
+        group.commit("", -1, 0);
+        delete();
+        shareHeartbeat(0);
     }
 
     private void replaceStaticMember() {
