@@ -129,6 +129,15 @@ public final class ClusterBroker {
         process().awaitLine(STARTED, START_LIMIT);
     }
 
+    /** Waits until the broker has started or has refused to. */
+    public void awaitStartedOrEnded() {
+        Await.until(
+                "broker " + id + " starts or ends",
+                START_LIMIT,
+                () -> process().said(STARTED) || !isAlive(),
+                process()::transcript);
+    }
+
     public void start(Product kind, String... overrides) {
         launch(kind, overrides);
         awaitStarted();
@@ -136,11 +145,10 @@ public final class ClusterBroker {
 
     /** Returns once ZooKeeper holds no registration of this broker. */
     public void awaitUnregistered() {
-        Pattern own = Pattern.compile("[\\[ ]" + id + "[,\\]]");
-        Await.until("the session of broker " + id + " ends", START_LIMIT, () -> {
-            List<String> answer = zooKeeper.shell("ls", "/brokers/ids");
-            return !own.matcher(answer.get(answer.size() - 1)).find();
-        });
+        Await.until(
+                "the session of broker " + id + " ends",
+                START_LIMIT,
+                () -> !zooKeeper.children("/brokers/ids").contains(Integer.toString(id)));
     }
 
     /** SIGKILL. */

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * One ZooKeeper server process, or an ensemble of several. The tick time is short, to allow sessions of one second and fast
@@ -150,7 +152,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     }
 
     private Path properties(Member member) {
-        Path data = work.resolve("zookeeper-" + member.id);
+        Path data = dataDir(member.id);
         List<String> lines = new ArrayList<>(List.of(
                 "dataDir=" + data,
                 "clientPort=" + member.clientPort,
@@ -234,6 +236,19 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         arguments.addAll(List.of(command));
         return Installation.run(work, "zookeeper-shell.sh", arguments.toArray(String[]::new))
                 .out();
+    }
+
+    /** Returns the names of a znode's children, and none if it does not exist. */
+    public List<String> children(String path) throws IOException, InterruptedException, KeeperException {
+        try (ZooKeeper client = new ZooKeeper(connect(), (int) LIMIT.toMillis(), event -> {})) {
+            return client.getChildren(path, false);
+        } catch (KeeperException.NoNodeException e) {
+            return List.of();
+        }
+    }
+
+    public Path dataDir(int id) {
+        return work.resolve("zookeeper-" + id);
     }
 
     public String transcript() {
