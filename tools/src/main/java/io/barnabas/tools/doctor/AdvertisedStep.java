@@ -27,7 +27,7 @@ import javax.net.ssl.SSLException;
  */
 final class AdvertisedStep implements Step {
     /** With this number of unreachable brokers, another one adds no information but costs a timeout. */
-    private static final int ENOUGH_FAILURES = 3;
+    static final int ENOUGH_FAILURES = 3;
 
     @Override
     public String name() {

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-doctor.sh",
         description = "Checks step by step whether a client can use a cluster, and says what to fix. With --preflight,"
-                + " checks whether Barnabas can replace a broker. Exits with 1 if a step fails.",
+                + " checks whether Barnabas can replace a broker. Exits with 1 if a step fails, for example"
+                + " while a partition cannot be read or written.",
         footer = {
             "# Check the way to the cluster, and show how many broker failures the topics tolerate",
             "kafka-doctor.sh --bootstrap-server localhost:9092",
@@ -179,6 +180,7 @@ public final class DoctorCommand extends Tool {
             String withoutChroot = zooKeeper.split("/", 2)[0];
             steps.add(new ZooKeeperStep(servers(withoutChroot, "zookeeper", USUAL_ZOOKEEPER_PORT)));
         }
+        steps.add(new LeadersStep(topic));
         steps.add(new ToleranceStep(topic));
         return steps;
     }
@@ -186,13 +188,15 @@ public final class DoctorCommand extends Tool {
     private int examine(Examination examination, List<Step> steps) {
         int failed = 0;
         int warned = 0;
+        boolean blocked = false;
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            Finding finding = failed == 0 || step.standsAlone()
+            Finding finding = !blocked || step.standsAlone()
                     ? step.examine(examination)
                     : Finding.skipped("not looked at: an earlier step failed");
             show((i + 1) + " " + padded(step.name(), NAME_WIDTH), finding);
             failed += finding.failed() ? 1 : 0;
+            blocked |= finding.failed() && step.isPrerequisite();
             warned += finding.verdict() == Finding.Verdict.WARN ? 1 : 0;
         }
         out.println();

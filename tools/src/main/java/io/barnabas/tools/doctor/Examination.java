@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.security.ClientSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -75,6 +76,12 @@ final class Examination {
             connection.close();
             throw e;
         }
+    }
+
+    /** A connection to the advertised address of a broker. */
+    DirectConnection connect(MetadataResponseBroker broker) throws IOException {
+        Server server = new Server(broker.host(), broker.port());
+        return connect(server, server.resolve());
     }
 
     /** The timeout of a single check in ms. */

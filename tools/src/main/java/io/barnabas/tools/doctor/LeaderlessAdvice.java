@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -15,6 +16,7 @@ import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.LogEnd;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,9 @@ record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {
         Set<Integer> live =
                 cluster.brokers().stream().map(MetadataResponseBroker::nodeId).collect(Collectors.toSet());
         return cluster.topics().stream()
-                .filter(each -> topic == null || topic.equals(each.name()))
+                .filter(each -> topic == null || topic.equals(each.name()) || InternalTopics.contains(each.name()))
+                // The chosen topic comes first.
+                .sorted(Comparator.comparing(each -> !each.name().equals(topic)))
                 .flatMap(each -> each.partitions().stream()
                         .filter(partition -> partition.leaderId() < 0)
                         .map(partition -> new LeaderlessPartition(
@@ -108,8 +112,7 @@ record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {
         if (leaderEpochs.isEmpty()) {
             return Map.of();
         }
-        Server server = new Server(broker.host(), broker.port());
-        try (DirectConnection connection = examination.connect(server, server.resolve())) {
+        try (DirectConnection connection = examination.connect(broker)) {
             return LogEnd.answers(
                     broker.nodeId(),
                     connection.ask(

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Checks the broker's metadata: the brokers, the controller, and partitions without a leader or in-sync replicas. */
 final class MetadataStep implements Step {
@@ -81,8 +82,18 @@ final class MetadataStep implements Step {
         return advice.isEmpty() ? Finding.ok(text) : Finding.warn(text, advice.toArray(String[]::new));
     }
 
-    private static String counted(int count, String noun) {
+    static String counted(int count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** The number of the partitions, and the first of them. */
+    static String listed(List<?> partitions) {
+        return counted(partitions.size(), "partition") + " (" + some(partitions) + ")";
+    }
+
+    private static String some(List<?> names) {
+        String shown = names.stream().limit(NAMES_SHOWN).map(Object::toString).collect(Collectors.joining(", "));
+        return names.size() > NAMES_SHOWN ? shown + ", ..." : shown;
     }
 
     /** The partitions of all topics, and those of them that lack something. */
@@ -115,12 +126,9 @@ final class MetadataStep implements Step {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("
                         + some(lagging) + "): a broker is down or behind."
                         + " kafka-topics.sh --describe --under-replicated-partitions lists them.");
+                advice.add("A reassignment waits for its new replicas without a limit: start their brokers, or end it"
+                        + " with kafka-reassign-partitions.sh --cancel.");
             }
-        }
-
-        private static String some(List<String> names) {
-            String shown = String.join(", ", names.subList(0, Math.min(NAMES_SHOWN, names.size())));
-            return names.size() > NAMES_SHOWN ? shown + ", ..." : shown;
         }
     }
 }

@@ -38,6 +38,11 @@ final class RoundTripStep implements Step {
     }
 
     @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
     public Finding examine(Examination examination) {
         Map<String, String> settings = settings(examination);
         if (topic != null) {

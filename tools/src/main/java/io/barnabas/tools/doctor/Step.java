@@ -10,6 +10,11 @@ interface Step {
         return false;
     }
 
+    /** Whether its failure makes the later steps pointless. */
+    default boolean isPrerequisite() {
+        return true;
+    }
+
     /** Runs the check. It never throws because of a network or a peer, and takes a few timeouts at most. */
     Finding examine(Examination examination);
 }

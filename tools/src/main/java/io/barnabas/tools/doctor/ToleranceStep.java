@@ -2,6 +2,7 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
@@ -23,7 +24,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says how many more brokers may fail for each topic. Topics with the same numbers share a line, and the weakest come first. */
+/**
+ * Says how many more brokers may fail for each topic, and fails if too many have failed already. Topics with the same
+ * numbers share a line, and the weakest come first.
+ */
 final class ToleranceStep implements Step {
     private static final String MIN_ISR = "min.insync.replicas";
     private static final int TOPICS_PER_REQUEST = 500;
@@ -44,7 +48,8 @@ final class ToleranceStep implements Step {
     @Override
     public Finding examine(Examination examination) {
         List<MetadataResponseTopic> topics = examination.metadata().topics().stream()
-                .filter(each -> !each.partitions().isEmpty() && (topic == null || topic.equals(each.name())))
+                .filter(each -> !each.partitions().isEmpty())
+                .filter(each -> topic == null || topic.equals(each.name()) || isWeakenedInternal(each))
                 .toList();
         if (topics.isEmpty()) {
             return Finding.skipped("no topic to look at");
@@ -56,6 +61,14 @@ final class ToleranceStep implements Step {
                     examination.speaking() + " did not tell the settings of the topics: " + e.getMessage(),
                     "Try a longer --timeout-ms, or one topic with --topic.");
         }
+    }
+
+    /** The clients of any topic need the internal ones, for their groups and transactions. */
+    private static boolean isWeakenedInternal(MetadataResponseTopic topic) {
+        return InternalTopics.contains(topic.name())
+                && topic.partitions().stream()
+                        .anyMatch(each ->
+                                each.isrNodes().size() < each.replicaNodes().size());
     }
 
     /** Returns min.insync.replicas of the topics whose settings the client may read. */
@@ -100,8 +113,12 @@ final class ToleranceStep implements Step {
         List<String> lines = new ArrayList<>();
         groups.forEach((tolerance, names) -> lines.add(tolerance.text() + ": " + some(names)));
         boolean impaired = groups.keySet().stream().anyMatch(Tolerance::isImpaired);
+        if (groups.keySet().stream().anyMatch(each -> each.isImpaired() && each.reads() >= 0)) {
+            lines.add("Writes wait for " + MIN_ISR + " in-sync replicas. Start the brokers that are down, or replace"
+                    + " them. Lowering that setting ends the wait too, but acknowledged records are less safe then.");
+        }
         return new Finding(
-                impaired ? Verdict.WARN : Verdict.OK, "broker failures that each topic tolerates now", lines);
+                impaired ? Verdict.FAIL : Verdict.OK, "broker failures that each topic tolerates now", lines);
     }
 
     private static String some(List<String> names) {

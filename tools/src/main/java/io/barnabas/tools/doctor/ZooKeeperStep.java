@@ -29,6 +29,11 @@ final class ZooKeeperStep implements Step {
     }
 
     @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
     public Finding examine(Examination examination) {
         List<String> seen = new ArrayList<>();
         List<String> advice = new ArrayList<>();

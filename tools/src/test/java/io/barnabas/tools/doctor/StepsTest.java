@@ -44,7 +44,7 @@ class StepsTest {
         Finding finding = MetadataStep.judge(
                 cluster(-1, partition(-1, List.of(0), List.of()), partition(0, List.of(0, 1), List.of(0))));
         assertEquals(Verdict.WARN, finding.verdict());
-        assertEquals(3, finding.advice().size(), finding.toString());
+        assertEquals(4, finding.advice().size(), finding.toString());
         assertTrue(finding.advice().get(1).startsWith("1 partition without a leader (t-0)"), finding.toString());
         assertTrue(finding.advice().get(2).startsWith("1 partition with fewer in-sync replicas"), finding.toString());
     }
@@ -96,19 +96,20 @@ class StepsTest {
     }
 
     @Test
-    void shouldWarnOfTopicsWithTooManyFailuresAlready() {
+    void shouldFailForTopicsWithTooManyFailuresAlready() {
         Finding finding = tolerance(
                 Map.of("offline", 1, "strict", 3),
                 List.of(
                         topic("strict", inSync(0, 1)),
                         topic("offline", inSync(0, 1, 2), partition(-1, List.of(7), List.of(7)))));
 
-        assertEquals(Verdict.WARN, finding.verdict());
+        assertEquals(Verdict.FAIL, finding.verdict());
         assertEquals(
                 List.of(
                         "a partition is offline already: offline",
                         "1 for reads and acknowledged records, and writes with acks=all fail already: strict"),
-                finding.advice());
+                finding.advice().subList(0, 2));
+        assertTrue(finding.advice().get(2).contains("Start the brokers that are down"), finding::toString);
     }
 
     @Test

@@ -39,6 +39,7 @@ public final class OverviewPage implements Page {
 
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
+    private final LeaderAnswers leaders;
     private final EncryptionProblems encryption;
     private final BalancerClient balancer;
     private final Disks disks;
@@ -68,6 +69,7 @@ public final class OverviewPage implements Page {
             Templates templates) {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
+        this.leaders = new LeaderAnswers(brokers, broker.time());
         this.encryption = new EncryptionProblems(
                 new EncryptionClient(brokers, broker.broker().metadataCache()::image), broker.metrics());
         this.balancer = balancer;
@@ -146,7 +148,8 @@ public final class OverviewPage implements Page {
                 commands,
                 topic -> user.maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
                 this::minInSync,
-                leaderless));
+                leaderless,
+                leaders.failures(metadata, survey.partitions())));
         problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
         problems.addAll(stalledMoves(balancer.status().running(), commands));
         problems.addAll(GroupProblems.find(

@@ -1,16 +1,19 @@
 package io.barnabas.console.overview;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
+import io.barnabas.metadata.LeaderProbe;
 import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds problems of brokers and partitions in the metadata of the cluster. */
 final class PartitionProblems {
@@ -39,6 +42,7 @@ final class PartitionProblems {
      *
      * @param isVisible whether the user may see a topic
      * @param minInSync returns min.insync.replicas of a topic. It may block
+     * @param unserved the partitions for which their leaders have not told an offset
      */
     static List<Problem> find(
             MetadataImage metadata,
@@ -46,13 +50,16 @@ final class PartitionProblems {
             Commands commands,
             Predicate<String> isVisible,
             ToIntFunction<String> minInSync,
-            LeaderlessProblems leaderless) {
+            LeaderlessProblems leaderless,
+            List<LeaderProbe.Failure> unserved) {
         PartitionProblems found = new PartitionProblems(metadata, survey, commands, isVisible);
         found.addMissingController();
         found.addPartitionsWithoutLeader(leaderless);
+        unserved.forEach(found::addUnserved);
         found.addRefusedWrites(minInSync);
         found.addStoppedBrokers();
         found.addReplicasThatCatchUp();
+        found.addSingleCopies();
         found.addImbalance();
         return found.problems;
     }
@@ -89,6 +96,16 @@ final class PartitionProblems {
                         + "This command lists the partitions and their brokers:",
                 commands.of("kafka-topics", "--describe --unavailable-partitions")));
         problems.addAll(explained);
+    }
+
+    private void addUnserved(LeaderProbe.Failure failure) {
+        int count = failure.partitions().size();
+        problems.add(new Problem(
+                true,
+                "Broker " + failure.leader() + " does not serve " + partitions(count) + " that it leads",
+                "Clients cannot read or write " + names(failure.partitions(), count) + ". " + failure.advice()
+                        + " This command asks all leaders again:",
+                commands.of("kafka-doctor", "--zookeeper HOST:PORT")));
     }
 
     private void addRefusedWrites(ToIntFunction<String> minInSync) {
@@ -161,6 +178,27 @@ final class PartitionProblems {
                             + " minutes after a start or a reassignment. If it lasts, the disk or the network of the broker is"
                             + " too slow. This command lists the partitions:",
                     commands.of("kafka-topics", "--describe --under-replicated-partitions")));
+        }
+    }
+
+    /** An internal topic keeps the replication factor of its creation, which often was on the first broker. */
+    private void addSingleCopies() {
+        List<String> topics = Stream.of(
+                        InternalTopics.GROUP_METADATA,
+                        InternalTopics.TRANSACTION_STATE,
+                        InternalTopics.SHARE_GROUP_STATE)
+                .filter(name -> metadata.topic(name) != null
+                        && metadata.topic(name).partitions().stream()
+                                .anyMatch(partition -> partition.replicas().size() == 1))
+                .toList();
+        if (!topics.isEmpty() && survey.loads().size() > 1) {
+            problems.add(new Problem(
+                    false,
+                    "Only one replica of " + String.join(" and ", topics),
+                    "While one broker is down, the groups or transactions that it coordinates stop, however many"
+                            + " replicas their topics have. With its disk, their state is lost. Write a file that names"
+                            + " more replicas for each partition, and run:",
+                    commands.of("kafka-reassign-partitions", "--execute --reassignment-json-file FILE")));
         }
     }
 

@@ -9,12 +9,14 @@ import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.FakeMetadata;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
 import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.LeaderProbe.Failure;
 import io.barnabas.metadata.LeaderlessPartition.Stored;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ class PartitionProblemsTest {
 
     private final FakeCluster cluster = new FakeCluster(1, 2);
     private final List<TopicPartition> asked = new ArrayList<>();
+    private final List<Failure> unserved = new ArrayList<>();
     private CompletableFuture<Optional<Stored>> stored =
             CompletableFuture.completedFuture(Optional.of(new Stored(null, Set.of(1, 2, 3))));
 
@@ -55,7 +58,8 @@ class PartitionProblemsTest {
                 new LeaderlessProblems(cluster.brokers, partition -> {
                     asked.add(partition.name());
                     return stored;
-                }));
+                }),
+                unserved);
     }
 
     private static List<String> titles(List<Problem> problems) {
@@ -68,6 +72,29 @@ class PartitionProblemsTest {
                 .with("orders", 0, 1, List.of(1, 2), List.of(2, 1))
                 .with("orders", 1, 2, List.of(2, 1), List.of(2, 1));
         assertEquals(List.of(), find(metadata, 2));
+    }
+
+    @Test
+    void shouldBelieveTheLeaderAndNotTheMetadata() {
+        FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, 1, List.of(1), List.of(1));
+        unserved.add(new Failure(
+                1,
+                Errors.KAFKA_STORAGE_ERROR,
+                List.of(new TopicPartition("secret", 0), new TopicPartition("orders", 0))));
+
+        Problem problem = find(metadata, 1).get(0);
+
+        assertEquals("Broker 1 does not serve 2 partitions that it leads", problem.title());
+        assertTrue(problem.isSevere() && problem.explanation().contains("write orders-0 and 1 more"));
+    }
+
+    @Test
+    void shouldMentionAnInternalTopicWithOneReplicaOnlyInALargerCluster() {
+        FakeMetadata alone = new FakeMetadata(1, 1).with("__consumer_offsets", 0, 1, List.of(1), List.of(1));
+        FakeMetadata grown = new FakeMetadata(1, 1, 2).with("__consumer_offsets", 0, 1, List.of(1), List.of(1));
+
+        assertEquals(List.of(), find(alone, 1));
+        assertEquals(List.of("Only one replica of __consumer_offsets"), titles(find(grown, 1)));
     }
 
     @Test

@@ -1,0 +1,137 @@
+package io.barnabas.tools.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.ScriptedBroker;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The metadata says that broker 1 leads the topic t and the offsets topic, and that all their replicas are in sync. */
+class OutagesTest {
+    private final MetadataResponsePartition own = partition();
+    private final MetadataResponsePartition offsets = partition();
+    private final ScriptedBroker broker = new ScriptedBroker(Map.of());
+
+    OutagesTest() throws IOException {
+        var cluster = new MetadataResponseData()
+                .setClusterId("c")
+                .setControllerId(1)
+                .setBrokers(List.of(new MetadataResponseBroker()
+                        .setNodeId(1)
+                        .setHost("localhost")
+                        .setPort(broker.port())))
+                .setTopics(List.of(topic("t", own), topic(InternalTopics.GROUP_METADATA, offsets)));
+        broker.serve(ApiKeys.METADATA, request -> cluster);
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> new DescribeConfigsResponseData()
+                .setResults(List.of(new DescribeConfigsResult()
+                        .setResourceName(InternalTopics.GROUP_METADATA)
+                        .setConfigs(List.of(new DescribeConfigsResourceResult().setValue("2"))))));
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.NONE));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        broker.close();
+    }
+
+    private static MetadataResponsePartition partition() {
+        return new MetadataResponsePartition()
+                .setLeaderId(1)
+                .setReplicaNodes(List.of(1))
+                .setIsrNodes(List.of(1));
+    }
+
+    private static MetadataResponseTopic topic(String name, MetadataResponsePartition partition) {
+        return new MetadataResponseTopic().setName(name).setPartitions(List.of(partition));
+    }
+
+    private static ListOffsetsResponseData answer(Errors error) {
+        return new ListOffsetsResponseData()
+                .setTopics(List.of(new ListOffsetsTopicResponse()
+                        .setName("t")
+                        .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(error.code())))));
+    }
+
+    private void assertDoctor(int exitCode, String text, String... options) {
+        List<String> args = new ArrayList<>(List.of("--bootstrap-server", broker.address(), "--timeout-ms", "30000"));
+        args.addAll(List.of(options));
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        int actual = new DoctorCommand(out, out).run(args.toArray(String[]::new));
+        String said = bytes.toString(StandardCharsets.UTF_8);
+        assertEquals(exitCode, actual, said);
+        assertTrue(said.contains(text), said);
+    }
+
+    @Test
+    void shouldPassIfTheLeadersAnswer() {
+        assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldFailIfALeaderAnswersWithAnError() {
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.NOT_LEADER_OR_FOLLOWER));
+
+        assertDoctor(1, "Broker 1 does not serve 1 partition (t-0). It answers NOT_LEADER_OR_FOLLOWER");
+    }
+
+    @Test
+    void shouldFailIfALeaderDoesNotAnswer() {
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> null);
+
+        assertDoctor(1, "2 of 2 partitions cannot be read or written");
+    }
+
+    @Test
+    void shouldNotTakeAMissingPermissionForAnOutage() {
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.TOPIC_AUTHORIZATION_FAILED));
+
+        assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldAskAgainAfterAnElection() {
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> {
+            boolean outdated = own.leaderEpoch() < 1;
+            own.setLeaderEpoch(1);
+            return answer(outdated ? Errors.FENCED_LEADER_EPOCH : Errors.NONE);
+        });
+
+        assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldFailForAnyTopicIfAnInternalOneHasNoLeader() {
+        offsets.setLeaderId(-1);
+
+        assertDoctor(1, "No leader for 1 partition (__consumer_offsets-0)", "--topic", "t");
+    }
+
+    @Test
+    void shouldFailForAnyTopicIfAnInternalOneRefusesWrites() {
+        offsets.setReplicaNodes(List.of(1, 2));
+
+        assertDoctor(1, "writes with acks=all fail already: __consumer_offsets", "--topic", "t");
+    }
+}
