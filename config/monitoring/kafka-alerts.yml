@@ -1,5 +1,5 @@
 # Alerts for Kafka clusters. The names of the metrics are those of jmx_exporter's Kafka configuration, so most rules also
-# work for Apache Kafka's brokers. Rules for lag, disks, certificates, stored state, the balancer,
+# work for Apache Kafka's brokers. Rules for lag, disks, stray logs, certificates, stored state, the balancer,
 # encryption and erasure need metrics that only Barnabas has.
 #
 # critical: records cannot be written or read, or will be lost. warning: act today.
@@ -134,6 +134,15 @@ groups:
           description: >-
             logs/server.log names the directory and the error. Repair the disk, then restart the broker. Replace it only
             while all partitions have a leader: otherwise the other replicas can lose their records (docs/storage.md).
+
+      - alert: KafkaStrayLogs
+        expr: kafka_log_logmanager_straylogcount > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Logs that {{ $labels.instance }} has set aside: {{ $value }}"
+          description: >-
+            They may be the last copy of their records, and stay until you take them back or delete them. To list them, with
+            the commands: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
       - alert: KafkaDiskFull
         expr: kafka_log_directory_refuses_writes > 0

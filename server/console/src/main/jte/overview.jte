@@ -21,14 +21,16 @@
       @endfor
     </dl>
     @if(page.problems().isEmpty())
-      <p><mark class="good">No problems</mark> All partitions have a leader and all their replicas.</p>
+      <p><mark class="good">No problems</mark> All partitions have a leader that answers, and all their replicas.</p>
     @else
       <h2>${page.problems().size() == 1 ? "1 problem" : page.problems().size() + " problems"}</h2>
       @for(var problem : page.problems())
         <article class="${problem.isSevere() ? "problem bad" : "problem"}">
           <h3>${problem.title()}</h3>
           <p>${problem.explanation()}</p>
-          <pre><code>${problem.command()}</code></pre>
+          @if(!problem.command().isEmpty())
+            <pre><code>${problem.command()}</code></pre>
+          @endif
         </article>
       @endfor
     @endif

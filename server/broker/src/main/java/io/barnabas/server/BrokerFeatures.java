@@ -30,6 +30,7 @@ import io.barnabas.server.feature.FeatureLevels;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.BalancerHandlers;
+import io.barnabas.server.handler.admin.DescribeProblemsHandler;
 import io.barnabas.server.handler.admin.EncryptionHandlers;
 import io.barnabas.server.handler.admin.ErasureHandlers;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
@@ -48,6 +49,7 @@ import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.BrokerProblems;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
 import io.barnabas.server.security.token.DelegationTokens;
@@ -139,6 +141,7 @@ public final class BrokerFeatures {
                 createCoordinatorLookup(),
                 createTokens(),
                 createStrayLogs(endPoints),
+                createProblems(),
                 createBalancer(endPoints),
                 createEncryption(),
                 createErasure(endPoints));
@@ -358,6 +361,15 @@ public final class BrokerFeatures {
                 services -> strays.start(executors.logScheduler()),
                 NOTHING_TO_LOAD,
                 leaders::close);
+    }
+
+    private Feature createProblems() {
+        BrokerProblems problems = new BrokerProblems(
+                replicaManager,
+                ports.logServices().rewrites().logs(),
+                ports.coordination()::connectionProblem,
+                ports.metrics());
+        return new Feature("the problems", services -> List.of(DescribeProblemsHandler.of(problems)), () -> {});
     }
 
     private Feature createBalancer(IntFunction<EndPoint> endPoints) {

@@ -283,6 +283,7 @@ public final class KafkaServer {
                 logManager.logDirs(),
                 () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH
                         && !broker.metadataCache().image().brokers().isEmpty(),
+                coordination::connectionProblem,
                 monitoring::slowRequests,
                 coordination::storedElection,
                 time);

@@ -180,6 +180,7 @@ public final class DoctorCommand extends Tool {
             String withoutChroot = zooKeeper.split("/", 2)[0];
             steps.add(new ZooKeeperStep(servers(withoutChroot, "zookeeper", USUAL_ZOOKEEPER_PORT)));
         }
+        steps.add(new BrokersStep(commandConfig));
         steps.add(new LeadersStep(topic));
         steps.add(new ToleranceStep(topic));
         return steps;

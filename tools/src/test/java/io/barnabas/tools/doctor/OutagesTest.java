@@ -7,6 +7,8 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class OutagesTest {
     private final MetadataResponsePartition own = partition();
     private final MetadataResponsePartition offsets = partition();
+    private final DescribeProblemsResponseData problems = new DescribeProblemsResponseData();
     private final ScriptedBroker broker = new ScriptedBroker(Map.of());
 
     OutagesTest() throws IOException {
@@ -48,6 +51,7 @@ class OutagesTest {
                         .setResourceName(InternalTopics.GROUP_METADATA)
                         .setConfigs(List.of(new DescribeConfigsResourceResult().setValue("2"))))));
         broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.NONE));
+        broker.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> problems);
     }
 
     @AfterEach
@@ -106,8 +110,19 @@ class OutagesTest {
     @Test
     void shouldNotTakeAMissingPermissionForAnOutage() {
         broker.serve(ApiKeys.LIST_OFFSETS, request -> answer(Errors.TOPIC_AUTHORIZATION_FAILED));
+        problems.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
 
         assertDoctor(0, "All checks passed");
+    }
+
+    @Test
+    void shouldOnlyWarnOfABrokersProblemUnlessWritesAreRefused() {
+        DescribedProblem problem = new DescribedProblem().setTitle("Stray logs").setCount(1);
+        problems.problems().add(problem);
+        assertDoctor(0, "Stray logs on broker 1");
+
+        problem.setRefusesWrites(true);
+        assertDoctor(1, "writes are refused");
     }
 
     @Test

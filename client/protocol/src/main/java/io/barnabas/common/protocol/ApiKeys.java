@@ -102,7 +102,8 @@ public enum ApiKeys {
     REWRAP_KEYS(ApiMessageType.REWRAP_KEYS),
     PREVIEW_ERASURE(ApiMessageType.PREVIEW_ERASURE),
     ERASE_RECORDS(ApiMessageType.ERASE_RECORDS),
-    DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES);
+    DESCRIBE_ERASURES(ApiMessageType.DESCRIBE_ERASURES),
+    DESCRIBE_PROBLEMS(ApiMessageType.DESCRIBE_PROBLEMS);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";

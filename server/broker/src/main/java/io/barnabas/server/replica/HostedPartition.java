@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.FollowerFetch;
 import io.barnabas.partition.Leader;
@@ -33,6 +34,8 @@ final class HostedPartition implements OwnedPartition {
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
     private volatile List<Integer> addedReplicas;
+    /** Why its log could not be opened for its last role, or null. */
+    private volatile ApiException logFailure;
 
     /**
      * @param owner runs the partition's events
@@ -56,6 +59,14 @@ final class HostedPartition implements OwnedPartition {
     @Override
     public Partition partition() {
         return partition;
+    }
+
+    ApiException logFailure() {
+        return logFailure;
+    }
+
+    void setLogFailure(ApiException failure) {
+        logFailure = failure;
     }
 
     PartitionOwner owner() {

@@ -267,6 +267,7 @@ final class LeaderAndIsrApplier {
             PartitionLog log = damaged.logFor(
                     hosted, topicId, leaderAndIsr, logs.getOrCreate(partition.topicPartition(), topicId, isNew));
             log.setRetentionListener(hosted::onFetchChange);
+            hosted.setLogFailure(null);
             if (!topicId.equals(Uuid.ZERO_UUID)) {
                 hosted.onTopicId(topicId);
             }
@@ -286,6 +287,7 @@ final class LeaderAndIsrApplier {
             });
         } catch (ApiException e) {
             logFailure(partition, e);
+            hosted.setLogFailure(e);
             hosted.owner().executeAndWait(() -> {
                 partition.makeOffline(true);
                 hosted.tellRole();

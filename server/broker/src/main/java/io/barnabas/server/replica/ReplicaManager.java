@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -392,6 +393,10 @@ public final class ReplicaManager {
     /** All hosted partitions. */
     public void forEachPartition(Consumer<Partition> action) {
         partitions.forEach((tp, hosted) -> action.accept(hosted.partition()));
+    }
+
+    void forEachHosted(BiConsumer<TopicPartition, HostedPartition> action) {
+        partitions.forEach(action);
     }
 
     /**

@@ -63,6 +63,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -232,6 +233,7 @@ public final class TestBroker implements AutoCloseable {
             case "balancerStore" ->
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
             case "addSessionListener", "encryptionRules" -> null;
+            case "connectionProblem" -> Optional.empty();
             case "consumerOffsets" -> new FakeConsumerOffsets();
             case "delegationTokenStore" -> new FakeDelegationTokenStore();
             default -> throw new UnsupportedOperationException("no fake for " + method.getName());

@@ -3,8 +3,6 @@ package io.barnabas.console.overview;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
-import io.barnabas.common.metrics.Gauge;
-import io.barnabas.common.metrics.MetricName;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.Disks;
@@ -31,15 +29,16 @@ import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** The first page: the state of the cluster, its problems, and its throughput. */
 public final class OverviewPage implements Page {
     private static final int GRAPH_MINUTES = 180;
-    private static final MetricName ZOOKEEPER = MetricName.of("kafka.server", "SessionExpireListener", "SessionState");
 
     private final BrokerView broker;
     private final LeaderlessProblems leaderless;
     private final LeaderAnswers leaders;
+    private final ReportedProblems reported;
     private final EncryptionProblems encryption;
     private final BalancerClient balancer;
     private final Disks disks;
@@ -70,6 +69,7 @@ public final class OverviewPage implements Page {
         this.broker = broker;
         this.leaderless = new LeaderlessProblems(brokers, broker.storedElection());
         this.leaders = new LeaderAnswers(brokers, broker.time());
+        this.reported = new ReportedProblems(brokers);
         this.encryption = new EncryptionProblems(
                 new EncryptionClient(brokers, broker.broker().metadataCache()::image), broker.metrics());
         this.balancer = balancer;
@@ -97,7 +97,7 @@ public final class OverviewPage implements Page {
         int live = metadata.brokers().size();
         int stopped = survey.loads().size() - live;
         int controller = metadata.controllerId();
-        boolean hasZooKeeper = hasZooKeeper();
+        boolean hasZooKeeper = broker.zooKeeperProblem().get().isEmpty();
         return List.of(
                 new Fact(
                         "Brokers",
@@ -123,23 +123,17 @@ public final class OverviewPage implements Page {
         return isRate ? Format.rate(value) : Format.count(Math.round(value));
     }
 
-    private boolean hasZooKeeper() {
-        return broker.metrics().get(ZOOKEEPER) instanceof Gauge state && "CONNECTED".equals(state.value());
-    }
-
     private List<Problem> problems(MetadataImage metadata, PartitionSurvey survey, User user) {
         Commands commands =
                 Commands.of(broker.config().listeners(), metadata.brokers().get(broker.brokerId()));
         List<Problem> problems = new ArrayList<>();
-        if (!hasZooKeeper()) {
-            problems.add(new Problem(
-                    true,
-                    "This broker has no connection to ZooKeeper",
-                    "Clients can still read and write. The cluster replaces the broker if this lasts longer than"
-                            + " zookeeper.session.timeout.ms. If ZooKeeper does not run, start it on its machine, with the"
-                            + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
-                    "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties"));
-        }
+        Optional<String> noZooKeeper = broker.zooKeeperProblem().get();
+        noZooKeeper.ifPresent(reason -> problems.add(new Problem(
+                true,
+                "This broker has no connection to ZooKeeper",
+                reason + " This page may be outdated. If ZooKeeper does not run, start it on its machine, with the"
+                        + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
+                "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties")));
         // First, because a missing key is the cause of partitions without a leader.
         problems.addAll(encryption.find(survey, commands, user::maySeeTopic));
         problems.addAll(PartitionProblems.find(
@@ -150,6 +144,7 @@ public final class OverviewPage implements Page {
                 this::minInSync,
                 leaderless,
                 leaders.failures(metadata, survey.partitions())));
+        problems.addAll(reported.find(metadata.brokers().keySet(), noZooKeeper.isEmpty(), commands, user::maySeeTopic));
         problems.addAll(DiskProblems.find(disks.read(metadata.brokers().keySet()), survey, commands));
         problems.addAll(stalledMoves(balancer.status().running(), commands));
         problems.addAll(GroupProblems.find(

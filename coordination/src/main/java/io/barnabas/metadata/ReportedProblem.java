@@ -1,0 +1,83 @@
+package io.barnabas.metadata;
+
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * One kind of problem from the answers of all brokers to DescribeProblems. The console and the doctor show it.
+ *
+ * @param byBroker not empty
+ */
+public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> byBroker) {
+    private static final int MAX_EXAMPLES = 5;
+
+    /** Merges the answers, which are by broker id. */
+    public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> answers) {
+        Map<String, ReportedProblem> kinds = new LinkedHashMap<>();
+        answers.forEach((id, answer) -> answer.problems()
+                .forEach(problem -> kinds.computeIfAbsent(
+                                problem.title(), kind -> new ReportedProblem(kind, new TreeMap<>()))
+                        .byBroker()
+                        .put(id, problem)));
+        return List.copyOf(kinds.values());
+    }
+
+    /** The kind and its brokers. */
+    public String title() {
+        int count = byBroker.values().stream().mapToInt(DescribedProblem::count).sum();
+        return kind + " on " + brokers(byBroker.keySet()) + (count > byBroker.size() ? ": " + count : "");
+    }
+
+    /** Whether a leader refuses writes because of it. */
+    public boolean refusesWrites() {
+        return byBroker.values().stream().anyMatch(DescribedProblem::refusesWrites);
+    }
+
+    /**
+     * The first cases, and then the way out.
+     *
+     * @param isVisible whether the user may see a topic
+     */
+    public List<String> lines(Predicate<String> isVisible) {
+        Map<String, List<Integer>> examples = new LinkedHashMap<>();
+        byBroker.forEach((id, problem) -> problem.examples().stream()
+                .filter(example -> example.topic().isEmpty() || isVisible.test(example.topic()))
+                .forEach(example -> examples.computeIfAbsent(example.text(), first -> new ArrayList<>())
+                        .add(id)));
+        List<String> lines = new ArrayList<>();
+        examples.entrySet().stream()
+                .limit(MAX_EXAMPLES)
+                .forEach(example -> lines.add("On " + brokers(example.getValue()) + ": " + example.getKey()));
+        lines.add(first().advice());
+        return lines;
+    }
+
+    /**
+     * The commands of the way out.
+     *
+     * @param connection follows {@code --bootstrap-server}
+     */
+    public List<String> commands(String connection) {
+        return first().commands().stream()
+                .map(command -> command.replace("HOST:PORT", connection))
+                .toList();
+    }
+
+    private DescribedProblem first() {
+        return byBroker.values().iterator().next();
+    }
+
+    private static String brokers(Collection<Integer> ids) {
+        return (ids.size() == 1 ? "broker " : "brokers ")
+                + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}

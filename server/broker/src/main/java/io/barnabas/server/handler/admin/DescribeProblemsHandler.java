@@ -1,0 +1,26 @@
+package io.barnabas.server.handler.admin;
+
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.message.DescribeProblemsRequestData;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.server.handler.Permissions;
+import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.replica.BrokerProblems;
+import java.util.concurrent.CompletableFuture;
+
+/** DescribeProblems. */
+public final class DescribeProblemsHandler {
+    private DescribeProblemsHandler() {}
+
+    /** It needs the same permission as DescribeLogDirs, which also names all topics and paths. */
+    public static RequestHandler<DescribeProblemsRequestData> of(BrokerProblems problems) {
+        return new PrivateHandler<>(
+                ApiKeys.DESCRIBE_PROBLEMS,
+                (context, request) -> {
+                    Permissions.requireCluster(context, AclOperation.DESCRIBE);
+                    return CompletableFuture.completedFuture(problems.describe());
+                },
+                (error, message) -> new DescribeProblemsResponseData().setErrorCode(error.code()));
+    }
+}

@@ -1,0 +1,197 @@
+package io.barnabas.server.replica;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Offline;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.StrayDir;
+import io.barnabas.storage.log.UnifiedLog;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The problems that only this broker knows, with their ways out, for the doctor and the console. They are read from
+ * memory. docs/guarantees.md lists the same waits. Thread-safe.
+ */
+public final class BrokerProblems {
+    /** The title for a broker without a connection, or with one to an older or foreign ZooKeeper. */
+    public static final String NO_ZOOKEEPER = "No usable ZooKeeper";
+
+    /** The title for logs that the broker tries to open again by itself. */
+    public static final String POSTPONED = "Postponed logs";
+
+    /** The title for failed disks. */
+    public static final String FAILED_DIRECTORIES = "Failed log directories";
+
+    private static final int MAX_EXAMPLES = 5;
+
+    private final ReplicaManager replicas;
+    private final LogManager logs;
+    private final Supplier<Optional<String>> zooKeeper;
+    private final Metrics metrics;
+
+    /** @param zooKeeper tells why ZooKeeper cannot be used */
+    public BrokerProblems(
+            ReplicaManager replicas, LogManager logs, Supplier<Optional<String>> zooKeeper, Metrics metrics) {
+        this.replicas = replicas;
+        this.logs = logs;
+        this.zooKeeper = zooKeeper;
+        this.metrics = metrics;
+        metrics.gauge(
+                MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
+                () -> logs.upkeep().strays().size());
+    }
+
+    /** The problems now, the causes of others first. */
+    public DescribeProblemsResponseData describe() {
+        return new DescribeProblemsResponseData()
+                .setProblems(Stream.of(
+                                List.of(noZooKeeper(), failedDirectories(), fullDirectories()),
+                                offlineReplicas(),
+                                List.of(blockedDeletions(), lateTransactions(), strayLogs()))
+                        .flatMap(List::stream)
+                        .filter(problem -> problem.count() > 0)
+                        .toList());
+    }
+
+    private DescribedProblem noZooKeeper() {
+        DescribedProblem problem = problem(
+                NO_ZOOKEEPER,
+                "Until ZooKeeper is back, topics cannot be changed and no leader is elected. To check its servers:",
+                "bin/kafka-doctor.sh --bootstrap-server HOST:PORT --zookeeper ZOOKEEPER");
+        zooKeeper.get().ifPresent(reason -> add(problem, "", reason));
+        return problem;
+    }
+
+    private DescribedProblem failedDirectories() {
+        DescribedProblem problem = problem(
+                FAILED_DIRECTORIES,
+                "Their replicas are offline until the broker's next start. Repair the disk. Replace it only while all"
+                        + " partitions have a leader: see \"A lost disk or machine\" in docs/storage.md.");
+        logs.logDirs().stream().filter(LogDir::isOffline).forEach(dir -> add(problem, "", dir.path() + " has failed."));
+        return problem;
+    }
+
+    private DescribedProblem fullDirectories() {
+        DescribedProblem problem = problem(
+                "Full log directories",
+                "Their leaders refuse writes, and their followers pause, until there is free space. Enlarge the volume,"
+                        + " or delete records. This deletes those of a topic after one day, read or not:",
+                "bin/kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name TOPIC"
+                        + " --add-config retention.ms=86400000");
+        List<LogDir> full = logs.logDirs().stream()
+                .filter(dir -> !dir.isOffline() && dir.space().isFull())
+                .toList();
+        full.forEach(dir -> add(problem, "", dir.path() + " is full."));
+        if (!full.isEmpty()) {
+            replicas.forEachPartition(partition -> {
+                if (partition.state() instanceof Leader
+                        && partition.log() instanceof UnifiedLog log
+                        && full.contains(log.logDir())) {
+                    problem.setRefusesWrites(true);
+                }
+            });
+        }
+        return problem;
+    }
+
+    private List<DescribedProblem> offlineReplicas() {
+        DescribedProblem postponed = problem(
+                POSTPONED,
+                "They are offline and unchanged, so do not delete them. The broker tries again every few seconds."
+                        + " Restore the master key or the access to Vault, free disk space, or abandon an erasure that"
+                        + " fails (kafka-erase.sh --abandon). To list the logs:",
+                "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
+        DescribedProblem otherId = problem(
+                "Logs with another topic id",
+                "They stay offline and unchanged. Stop the broker. If the topic is the same and only its id was changed,"
+                        + " delete partition.metadata in the log's folder. If the folder is left from a deleted topic,"
+                        + " move it out of the log directory. Then start the broker.");
+        DescribedProblem others = problem(
+                "Offline replicas",
+                "The broker's logs/server.log has the cause. A log that lacked space, file descriptors or its topic's"
+                        + " settings is created by itself later. For the others, remove the cause and restart the"
+                        + " broker. Move a damaged log's folder away only while its partition has a leader.");
+        Map<TopicPartition, String> retried = new HashMap<>(logs.upkeep().keys().refused());
+        retried.putAll(logs.upkeep().postponed());
+        retried.forEach((tp, reason) -> add(postponed, tp.topic(), tp + ": " + reason));
+        // A failed directory explains its replicas, and they would hide the others.
+        boolean allDirsWork = logs.logDirs().stream().noneMatch(LogDir::isOffline);
+        replicas.forEachHosted((tp, hosted) -> {
+            if (hosted.partition().state() instanceof Offline offline
+                    && offline.logFailed()
+                    && !retried.containsKey(tp)) {
+                ApiException cause = hosted.logFailure();
+                if (cause != null && cause.error() == Errors.INCONSISTENT_TOPIC_ID) {
+                    add(otherId, tp.topic(), tp + ": " + cause.getMessage());
+                } else if (allDirsWork) {
+                    add(others, tp.topic(), cause == null ? tp.toString() : tp + ": " + cause.getMessage());
+                }
+            }
+        });
+        return List.of(postponed, otherId, others);
+    }
+
+    private DescribedProblem blockedDeletions() {
+        return problem(
+                        "Topic deletions that the controller cannot finish",
+                        "A deletion waits for every replica, and the topic's name cannot be used until then. Start the"
+                                + " brokers that are down, or empty ones with their ids, and repair failed disks.")
+                .setCount(gauge("kafka.controller", "KafkaController", "TopicsIneligibleToDeleteCount"));
+    }
+
+    private DescribedProblem lateTransactions() {
+        return problem(
+                        "Partitions with a hanging transaction",
+                        "Consumers with read_committed cannot read past it. Find it, and end it with the command abort:",
+                        "bin/kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID")
+                .setCount(gauge("kafka.server", "ReplicaManager", "PartitionsWithLateTransactionsCount"));
+    }
+
+    private DescribedProblem strayLogs() {
+        DescribedProblem problem = problem(
+                "Stray logs",
+                "The broker has set these records aside, because they may be the last copy. Clients do not see them,"
+                        + " and they stay until you delete them. On the broker's machine, with DIR for the folder:",
+                "# Read them",
+                "bin/kafka-dump-log.sh --print-data-log --files DIR/SEGMENT.log",
+                "# Take them back, into a new topic: see \"Stray logs\" in docs/storage.md",
+                "# Delete them. The broker may run",
+                "rm -r DIR");
+        for (StrayDir stray : logs.upkeep().strays()) {
+            add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");
+        }
+        return problem;
+    }
+
+    private int gauge(String group, String type, String name) {
+        return metrics.get(MetricName.of(group, type, name)) instanceof Gauge gauge
+                ? ((Number) gauge.value()).intValue()
+                : 0;
+    }
+
+    private static DescribedProblem problem(String title, String advice, String... commands) {
+        return new DescribedProblem().setTitle(title).setAdvice(advice).setCommands(List.of(commands));
+    }
+
+    private static void add(DescribedProblem problem, String topic, String text) {
+        problem.setCount(problem.count() + 1);
+        if (problem.examples().size() < MAX_EXAMPLES) {
+            problem.examples()
+                    .add(new ProblemExample().setTopic(topic).setText(text.endsWith(".") ? text : text + "."));
+        }
+    }
+}

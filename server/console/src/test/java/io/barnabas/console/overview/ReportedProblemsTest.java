@@ -1,0 +1,46 @@
+package io.barnabas.console.overview;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.message.DescribeEncryptionResponseData;
+import io.barnabas.common.message.DescribeProblemsRequestData;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.page.Commands;
+import io.barnabas.console.page.Problem;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReportedProblemsTest {
+    @Test
+    void shouldMergeTheAnswersOfOurBrokersAndHideForbiddenTopics() {
+        // Given: broker 3 is Apache's, and broker 4 does not answer
+        FakeCluster cluster = new FakeCluster(1, 2, 3, 4);
+        List.of(1, 2, 4).forEach(id -> cluster.encryption.put(id, new DescribeEncryptionResponseData()));
+        cluster.silent.add(4);
+        cluster.answer(DescribeProblemsRequestData.class, request -> new DescribeProblemsResponseData()
+                .setProblems(List.of(new DescribedProblem()
+                        .setTitle("Stray logs")
+                        .setCount(2)
+                        .setExamples(List.of(
+                                new ProblemExample().setTopic("secret").setText("secret-0."),
+                                new ProblemExample().setTopic("orders").setText("orders-0.")))
+                        .setAdvice("Look:")
+                        .setCommands(List.of("look --bootstrap-server HOST:PORT")))));
+
+        // When
+        List<Problem> problems = new ReportedProblems(cluster.brokers)
+                .find(List.of(1, 2, 3, 4), true, new Commands("host:1", false), "orders"::equals);
+
+        // Then
+        assertEquals(
+                List.of(new Problem(
+                        false,
+                        "Stray logs on brokers 1, 2: 4",
+                        "On brokers 1, 2: orders-0. Look:",
+                        "look --bootstrap-server host:1")),
+                problems);
+    }
+}

@@ -1,0 +1,81 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.message.DescribeProblemsRequestData;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.metadata.ReportedProblem;
+import io.barnabas.tools.doctor.Finding.Verdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Asks each broker for the problems that only it knows, such as offline replicas and stray logs. */
+final class BrokersStep implements Step {
+    private static final String INDENT = "  ";
+
+    private final String commandConfig;
+
+    /** @param commandConfig the file with the client's settings, or null */
+    BrokersStep(String commandConfig) {
+        this.commandConfig = commandConfig;
+    }
+
+    @Override
+    public String name() {
+        return "brokers";
+    }
+
+    @Override
+    public boolean isPrerequisite() {
+        return false;
+    }
+
+    @Override
+    public Finding examine(Examination examination) {
+        SortedMap<Integer, DescribeProblemsResponseData> answers = new TreeMap<>();
+        List<String> lines = new ArrayList<>();
+        for (MetadataResponseBroker broker : examination.metadata().brokers()) {
+            try (DirectConnection connection = examination.connect(broker)) {
+                DescribeProblemsResponseData answer = connection.ask(
+                        ApiKeys.DESCRIBE_PROBLEMS,
+                        new DescribeProblemsRequestData(),
+                        new DescribeProblemsResponseData());
+                if (answer.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()) {
+                    return Finding.skipped("not looked at: it needs the permission Describe on the cluster");
+                }
+                answers.put(broker.nodeId(), answer);
+            } catch (IOException | SchemaException | ApiException e) {
+                // Apache's brokers do not have the API.
+                if (!(e instanceof ApiException refusal && refusal.error() == Errors.UNSUPPORTED_VERSION)) {
+                    lines.add("Broker " + broker.nodeId() + " has not answered: " + e.getMessage());
+                }
+            }
+            if (lines.size() == AdvertisedStep.ENOUGH_FAILURES) {
+                break;
+            }
+        }
+        if (answers.isEmpty() && lines.isEmpty()) {
+            return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
+        }
+        List<ReportedProblem> problems = ReportedProblem.of(answers);
+        String connection = examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
+        for (ReportedProblem problem : problems) {
+            lines.add(problem.title());
+            problem.lines(topic -> true).forEach(line -> lines.add(INDENT + line));
+            problem.commands(connection).forEach(command -> lines.add(INDENT + INDENT + command));
+        }
+        String text = MetadataStep.counted(answers.size(), "broker") + " reported "
+                + MetadataStep.counted(problems.size(), "problem");
+        if (problems.stream().anyMatch(ReportedProblem::refusesWrites)) {
+            return new Finding(Verdict.FAIL, text + ", and writes are refused", lines);
+        }
+        return new Finding(lines.isEmpty() ? Verdict.OK : Verdict.WARN, text, lines);
+    }
+}
