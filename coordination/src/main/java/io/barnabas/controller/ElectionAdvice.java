@@ -43,6 +43,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
         private final List<LogEnd> ends;
         private final boolean isKnown;
         private final Set<Integer> ours;
+        private final @Nullable EligibleReplicas known;
         private final List<Integer> eligible;
         private final List<Integer> unverified;
         private final List<Integer> candidates;
@@ -58,7 +59,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                             && (partition.controllerId() < 0 || stored.ours().contains(partition.controllerId()))
                     ? stored.ours()
                     : Set.of();
-            EligibleReplicas known = stored == null || ours.isEmpty() ? null : stored.eligible();
+            this.known = stored == null || ours.isEmpty() ? null : stored.eligible();
             this.eligible = known == null ? List.of() : only(known.eligible(), ours::contains);
             this.unverified = known == null ? List.of() : known.unverified();
             this.candidates = known == null ? List.of() : known.candidates(partition.replicas(), partition.isr());
@@ -74,6 +75,12 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                 lines.add("Start its brokers with their data. An empty one may make the others delete their messages.");
                 return withUncleanElection("has no leader");
             }
+            if (known != null
+                    && known.awaitsLeader()
+                    && !unverified.contains(known.leader())
+                    && partition.isr().stream().noneMatch(online::contains)) {
+                return explainAwaitedLeader(known.leader());
+            }
             boolean comparesLogs = candidates.size() > 1 && ours.containsAll(candidates);
             List<Integer> electable = only(
                     partition.replicas(),
@@ -85,12 +92,43 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                         "The brokers that it needs are running, but may still be recovering their logs. If this lasts,"
                                 + " look into their logs/server.log, and into logs/controller.log of the controller.");
             }
+            if (comparesLogs && lacking() == 0) {
+                return advice(
+                        "waits a short time for " + allOf(only(candidates, id -> !online.contains(id))),
+                        "Enough of its brokers run. When they have recovered their logs, the controller waits"
+                                + " barnabas.election.candidate.wait.ms (30 s by default) for the others. Then it"
+                                + " elects the most complete log.");
+            }
             String needed = comparesLogs ? explainComparison(electable) : explainWithoutComparison(electable);
             explainOnline(
                     only(online, unverified::contains),
                     "may have lost messages, usually in an unclean shutdown or with an empty disk");
             explainOnline(only(online, id -> !unverified.contains(id)), "was not in sync");
             return withUncleanElection("waits for " + needed);
+        }
+
+        private ElectionAdvice explainAwaitedLeader(int leader) {
+            lines.add("Broker " + leader + " was the last leader. It stopped cleanly, with messages that the others may"
+                    + " lack. Start it with its data, and nothing is lost.");
+            String state = "waits for broker " + leader;
+            List<Integer> complete = only(online, eligible::contains);
+            if (complete.isEmpty()) {
+                return withUncleanElection(state);
+            }
+            explainLoss(complete.get(0), ", which has all messages that were acknowledged with acks=all");
+            lines.add("Only if you accept the loss of messages that were written with acks=0 or acks=1:");
+            return new ElectionAdvice(partition.name() + " " + state, lines, true);
+        }
+
+        /** How many more candidates must run for an election without the rest. */
+        private int lacking() {
+            return known == null
+                    ? candidates.size()
+                    : Math.max(
+                            0,
+                            known.minIsr()
+                                    - known.counted(only(candidates, online::contains))
+                                            .size());
         }
 
         private String explainComparison(List<Integer> complete) {
@@ -103,13 +141,21 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                         + " with its data: it had all messages that were acknowledged with acks=all.");
                 lines.add("After an unclean shutdown it is not trusted, and the controller " + comparison);
             }
+            List<Integer> counted = known == null ? List.of() : known.counted(missing);
+            boolean someSuffice = lacking() < missing.size() && lacking() <= counted.size();
+            if (someSuffice) {
+                lines.add("After a short wait, " + lacking() + " of " + allOf(counted) + " will do.");
+            }
             lines.add(
                     "If the machine or disk of " + anyOf(missing) + " is lost for good, start an empty broker with its"
                             + " id. Only messages that none of " + allOf(candidates) + " has are lost then.");
             if (candidates.size() < partition.replicas().size()) {
                 lines.add("If all of them have lost their data, elect another replica before they return.");
             }
-            return complete.isEmpty() ? allOf(missing) : anyOf(complete);
+            if (!complete.isEmpty()) {
+                return anyOf(complete);
+            }
+            return someSuffice ? lacking() + " of " + allOf(counted) : allOf(missing);
         }
 
         private String explainWithoutComparison(List<Integer> electable) {

@@ -66,7 +66,7 @@ class ElectionAdviceTest {
 
     @Test
     void shouldWaitForAllCandidatesIfNoneIsKnownToBeComplete() {
-        Stored stored = stored(List.of(), List.of(1, 2, 3), ALL);
+        Stored stored = new Stored(new EligibleReplicas(1, 3, 0, List.of(), List.of(1, 2, 3)), ALL);
         var advice = advise(List.of(1, 2, 3), List.of(1, 2), stored, new LogEnd(1, 4, 900), new LogEnd(2, 5, 800));
 
         assertEquals("t-0 waits for broker 3", advice.title());
@@ -78,6 +78,34 @@ class ElectionAdviceTest {
         assertEquals(
                 "t-0 waits for brokers 2 and 3",
                 advise(List.of(1), List.of(1), stored).title());
+    }
+
+    @Test
+    void shouldWaitOnlyForEnoughCandidatesThatCount() {
+        List<Integer> all = List.of(1, 2, 3);
+        Stored stored = stored(List.of(), all, ALL);
+        Stored oneIsEmpty = new Stored(new EligibleReplicas(1, 2, 0, List.of(), all, List.of(2), false), ALL);
+
+        var enough = advise(all, List.of(1, 2), stored);
+
+        assertEquals("t-0 waits a short time for broker 3", enough.title());
+        assertFalse(enough.offersUncleanElection());
+        assertEquals(
+                "t-0 waits for 1 of brokers 2 and 3",
+                advise(all, List.of(1), stored).title());
+        assertEquals(
+                "t-0 waits for broker 3", advise(all, List.of(1, 2), oneIsEmpty).title());
+    }
+
+    @Test
+    void shouldNameTheCostOfNotWaitingForALeaderThatStoppedCleanly() {
+        Stored stored = new Stored(new EligibleReplicas(1, 2, 0, List.of(3), List.of(), List.of(), true), ALL);
+
+        var advice = advise(List.of(1), List.of(2, 3), stored, new LogEnd(2, 0, 50), new LogEnd(3, 0, 100));
+
+        assertEquals("t-0 waits for broker 1", advice.title());
+        assertSays(advice, "stopped cleanly", "picks broker 3", "from offset 100 on", "acks=1");
+        assertTrue(advice.offersUncleanElection());
     }
 
     @Test
