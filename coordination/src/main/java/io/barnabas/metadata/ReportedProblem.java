@@ -37,9 +37,9 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
         return kind + " on " + brokers(byBroker.keySet()) + (count > byBroker.size() ? ": " + count : "");
     }
 
-    /** Whether a leader refuses writes because of it. */
-    public boolean refusesWrites() {
-        return byBroker.values().stream().anyMatch(DescribedProblem::refusesWrites);
+    /** Whether a leader refuses reads or writes because of it. */
+    public boolean isOutage() {
+        return byBroker.values().stream().anyMatch(DescribedProblem::outage);
     }
 
     /**

@@ -73,8 +73,8 @@ final class BrokersStep implements Step {
         }
         String text = MetadataStep.counted(answers.size(), "broker") + " reported "
                 + MetadataStep.counted(problems.size(), "problem");
-        if (problems.stream().anyMatch(ReportedProblem::refusesWrites)) {
-            return new Finding(Verdict.FAIL, text + ", and writes are refused", lines);
+        if (problems.stream().anyMatch(ReportedProblem::isOutage)) {
+            return new Finding(Verdict.FAIL, text + ", and reads or writes fail", lines);
         }
         return new Finding(lines.isEmpty() ? Verdict.OK : Verdict.WARN, text, lines);
     }

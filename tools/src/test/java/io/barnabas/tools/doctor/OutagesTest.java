@@ -116,13 +116,13 @@ class OutagesTest {
     }
 
     @Test
-    void shouldOnlyWarnOfABrokersProblemUnlessWritesAreRefused() {
+    void shouldOnlyWarnOfABrokersProblemUnlessItIsAnOutage() {
         DescribedProblem problem = new DescribedProblem().setTitle("Stray logs").setCount(1);
         problems.problems().add(problem);
         assertDoctor(0, "Stray logs on broker 1");
 
-        problem.setRefusesWrites(true);
-        assertDoctor(1, "writes are refused");
+        problem.setOutage(true);
+        assertDoctor(1, "reads or writes fail");
     }
 
     @Test
@@ -144,7 +144,7 @@ class OutagesTest {
     }
 
     @Test
-    void shouldFailForAnyTopicIfAnInternalOneRefusesWrites() {
+    void shouldFailForAnyTopicIfAnInternalOneOutage() {
         offsets.setReplicaNodes(List.of(1, 2));
 
         assertDoctor(1, "writes with acks=all fail already: __consumer_offsets", "--topic", "t");

@@ -59,7 +59,7 @@ public final class BrokerProblems {
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), failedDirectories(), fullDirectories()),
+                                List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), strayLogs()))
                         .flatMap(List::stream)
@@ -101,10 +101,26 @@ public final class BrokerProblems {
                 if (partition.state() instanceof Leader
                         && partition.log() instanceof UnifiedLog log
                         && full.contains(log.logDir())) {
-                    problem.setRefusesWrites(true);
+                    problem.setOutage(true);
                 }
             });
         }
+        return problem;
+    }
+
+    private DescribedProblem gaps() {
+        DescribedProblem problem = problem(
+                "Leaders with missing segments",
+                "Reads of the gap fail until retention has passed it. Start a replica that has the records. Or stop the"
+                        + " broker, and put the segment back. Or give the records up with kafka-delete-records.sh. See"
+                        + " \"Missing files\" in docs/storage.md.");
+        replicas.forEachHosted((tp, hosted) -> {
+            if (hosted.partition().state() instanceof Leader
+                    && hosted.partition().log() instanceof UnifiedLog log
+                    && log.repair().hasGaps()) {
+                add(problem.setOutage(true), tp.topic(), tp + " has a gap.");
+            }
+        });
         return problem;
     }
 
@@ -168,7 +184,12 @@ public final class BrokerProblems {
                         + " and they stay until you delete them. On the broker's machine, with DIR for the folder:",
                 "# Read them",
                 "bin/kafka-dump-log.sh --print-data-log --files DIR/SEGMENT.log",
-                "# Take them back, into a new topic: see \"Stray logs\" in docs/storage.md",
+                "# Take them back as a new topic. ID is this broker, and LOG_DIR has the new topic's folder",
+                "bin/kafka-topics.sh --bootstrap-server HOST:PORT --create --topic rescued --replica-assignment ID"
+                        + " --config retention.ms=-1",
+                "# Stop the broker for these two commands. If DIR has an encryption.key, copy that too",
+                "rm LOG_DIR/rescued-0/0* LOG_DIR/rescued-0/leader-epoch-checkpoint",
+                "cp DIR/*.log LOG_DIR/rescued-0/",
                 "# Delete them. The broker may run",
                 "rm -r DIR");
         for (StrayDir stray : logs.upkeep().strays()) {

@@ -48,7 +48,7 @@ class DescribeProblemsTest {
         assertEquals(List.of(7, 5), List.of(problem.count(), problem.examples().size()));
         assertEquals("old", problem.examples().get(0).topic());
         assertTrue(problem.commands().contains("rm -r DIR"), problem::toString);
-        assertFalse(problem.refusesWrites());
+        assertFalse(problem.outage());
     }
 
     @Test

@@ -48,7 +48,7 @@ final class ReportedProblems {
                 .filter(problem -> !SHOWN_ELSEWHERE.contains(problem.kind()))
                 .filter(problem -> hasZooKeeper || !problem.kind().equals(BrokerProblems.NO_ZOOKEEPER))
                 .map(problem -> new Problem(
-                        problem.refusesWrites(),
+                        problem.isOutage(),
                         problem.title(),
                         String.join(" ", problem.lines(isVisible)),
                         String.join("\n", problem.commands(connection))))
