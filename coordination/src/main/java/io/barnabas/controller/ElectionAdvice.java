@@ -102,7 +102,9 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
             String needed = comparesLogs ? explainComparison(electable) : explainWithoutComparison(electable);
             explainOnline(
                     only(online, unverified::contains),
-                    "may have lost messages, usually in an unclean shutdown or with an empty disk");
+                    known != null && known.isRestored()
+                            ? "may be behind, because ZooKeeper was restored from a backup"
+                            : "may have lost messages, usually in an unclean shutdown or with an empty disk");
             explainOnline(only(online, id -> !unverified.contains(id)), "was not in sync");
             return withUncleanElection("waits for " + needed);
         }

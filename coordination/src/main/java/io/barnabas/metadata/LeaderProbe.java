@@ -45,8 +45,8 @@ public final class LeaderProbe {
                             + " logs/state-change.log say why.";
                 default ->
                     "It answers " + error.name() + ". That is normal while it recovers its logs, and for a moment after"
-                            + " an election. Otherwise it has lost its ZooKeeper session or has not heard from the"
-                            + " controller: see its logs/server.log, and check ZooKeeper.";
+                            + " an election. Otherwise it cannot open the logs, has lost its ZooKeeper session, or has"
+                            + " not heard from the controller. Its logs/server.log says which.";
             };
         }
     }

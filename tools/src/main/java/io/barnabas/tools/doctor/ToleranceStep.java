@@ -57,18 +57,23 @@ final class ToleranceStep implements Step {
         try {
             return judge(examination.metadata(), topics, minIsrs(examination, topics));
         } catch (IOException | SchemaException | ApiException e) {
-            return Finding.warn(
+            // Without the minimum, any missing replica may mean that writes fail.
+            return new Finding(
+                    topics.stream().anyMatch(ToleranceStep::isWeakened) ? Verdict.FAIL : Verdict.WARN,
                     examination.speaking() + " did not tell the settings of the topics: " + e.getMessage(),
-                    "Try a longer --timeout-ms, or one topic with --topic.");
+                    List.of("So it is unknown whether enough replicas are in sync for writes. The broker needs"
+                            + " ZooKeeper to answer. If it has that, try a longer --timeout-ms, or --topic."));
         }
     }
 
     /** The clients of any topic need the internal ones, for their groups and transactions. */
     private static boolean isWeakenedInternal(MetadataResponseTopic topic) {
-        return InternalTopics.contains(topic.name())
-                && topic.partitions().stream()
-                        .anyMatch(each ->
-                                each.isrNodes().size() < each.replicaNodes().size());
+        return InternalTopics.contains(topic.name()) && isWeakened(topic);
+    }
+
+    private static boolean isWeakened(MetadataResponseTopic topic) {
+        return topic.partitions().stream()
+                .anyMatch(each -> each.isrNodes().size() < each.replicaNodes().size());
     }
 
     /** Returns min.insync.replicas of the topics whose settings the client may read. */

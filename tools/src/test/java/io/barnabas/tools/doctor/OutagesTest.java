@@ -126,6 +126,15 @@ class OutagesTest {
     }
 
     @Test
+    void shouldFailIfReplicasAreMissingAndTheMinimumCannotBeRead() {
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> null);
+        assertDoctor(0, "did not tell the settings");
+
+        own.setReplicaNodes(List.of(1, 2));
+        assertDoctor(1, "unknown whether enough replicas are in sync");
+    }
+
+    @Test
     void shouldAskAgainAfterAnElection() {
         broker.serve(ApiKeys.LIST_OFFSETS, request -> {
             boolean outdated = own.leaderEpoch() < 1;
@@ -144,7 +153,7 @@ class OutagesTest {
     }
 
     @Test
-    void shouldFailForAnyTopicIfAnInternalOneOutage() {
+    void shouldFailForAnyTopicIfAnInternalOneRefusesWrites() {
         offsets.setReplicaNodes(List.of(1, 2));
 
         assertDoctor(1, "writes with acks=all fail already: __consumer_offsets", "--topic", "t");

@@ -133,9 +133,9 @@ public final class BrokerProblems {
                 "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
         DescribedProblem otherId = problem(
                 "Logs with another topic id",
-                "They stay offline and unchanged. Stop the broker. If the topic is the same and only its id was changed,"
-                        + " delete partition.metadata in the log's folder. If the folder is left from a deleted topic,"
-                        + " move it out of the log directory. Then start the broker.");
+                "Such a log stays offline and unchanged. Stop the broker. If the topic is the same and only its id was"
+                        + " changed, delete partition.metadata in the log's folder. If the folder is left from a deleted"
+                        + " topic, move it out of the log directory. Then start the broker.");
         DescribedProblem others = problem(
                 "Offline replicas",
                 "The broker's logs/server.log has the cause. A log that lacked space, file descriptors or its topic's"
@@ -152,7 +152,7 @@ public final class BrokerProblems {
                     && !retried.containsKey(tp)) {
                 ApiException cause = hosted.logFailure();
                 if (cause != null && cause.error() == Errors.INCONSISTENT_TOPIC_ID) {
-                    add(otherId, tp.topic(), tp + ": " + cause.getMessage());
+                    add(otherId, tp.topic(), tp.toString());
                 } else if (allDirsWork) {
                     add(others, tp.topic(), cause == null ? tp.toString() : tp + ": " + cause.getMessage());
                 }
