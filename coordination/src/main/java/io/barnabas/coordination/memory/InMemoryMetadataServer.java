@@ -51,6 +51,17 @@ public final class InMemoryMetadataServer {
 
     private record Znode(byte @Nullable [] data, Stat stat, int sequence, long pzxid) {}
 
+    /** A copy of the server's data. */
+    public static final class Backup {
+        private final Map<String, Znode> tree;
+        private final long zxid;
+
+        private Backup(Map<String, Znode> tree, long zxid) {
+            this.tree = tree;
+            this.zxid = zxid;
+        }
+    }
+
     /**
      * @param executor runs answers and watches, in order: one thread, or a simulation's event queue
      * @param clockMs wall-clock time in milliseconds
@@ -105,6 +116,19 @@ public final class InMemoryMetadataServer {
     /** Writes without a session: what an operator does by hand. */
     public void write(List<Write> writes) {
         multi(writes, 0);
+    }
+
+    /** Copies the data, for tests of a restore. */
+    public synchronized Backup backUp() {
+        return new Backup(new TreeMap<>(tree), zxid);
+    }
+
+    /** Goes back to a copy, without notifications. The ephemeral nodes of sessions that have ended are left out. */
+    public synchronized void restore(Backup backup) {
+        tree.clear();
+        tree.putAll(backup.tree);
+        tree.values().removeIf(znode -> znode.stat.ephemeralOwner() != 0 && !isLive(znode.stat.ephemeralOwner()));
+        zxid = backup.zxid;
     }
 
     /** The number of reads and writes by sessions, for tests that limit it. */

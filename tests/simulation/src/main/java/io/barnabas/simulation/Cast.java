@@ -51,15 +51,17 @@ final class Cast {
         return 50 + cluster.queue().random().nextInt(250);
     }
 
-    void addProducer(List<TopicPartition> partitions) {
-        producers.add(new SimProducer(
+    SimProducer addProducer(List<TopicPartition> partitions) {
+        SimProducer producer = new SimProducer(
                 cluster.network(),
                 "producer-" + producers.size(),
                 nodes.getAsInt(),
                 ids,
                 partitions,
                 pace(),
-                cluster.witness()));
+                cluster.witness());
+        producers.add(producer);
+        return producer;
     }
 
     void addConsumer() {

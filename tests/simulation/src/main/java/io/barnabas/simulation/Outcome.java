@@ -19,6 +19,7 @@ import java.util.Map;
  * @param forgiven partitions that were allowed to lose records, since too many disks lost them at once
  * @param balancer how often each case of the balancer has occurred; empty for a seed without it
  * @param protection the same for encryption and erasure
+ * @param accidents the same for accidents
  */
 public record Outcome(
         long traceHash,
@@ -34,11 +35,12 @@ public record Outcome(
         int partitions,
         int forgiven,
         Map<String, Integer> balancer,
-        Map<String, Integer> protection) {
+        Map<String, Integer> protection,
+        Map<String, Integer> accidents) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -52,6 +54,7 @@ public record Outcome(
                 forgiven,
                 partitions,
                 balancer.isEmpty() ? "" : ", balancer " + balancer,
-                protection.isEmpty() ? "" : ", protection " + protection);
+                protection.isEmpty() ? "" : ", protection " + protection,
+                accidents.isEmpty() ? "" : ", accidents " + accidents);
     }
 }

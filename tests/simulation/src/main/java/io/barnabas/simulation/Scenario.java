@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.world.EventQueue;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ public final class Scenario {
     /** Of each thousand seeds, those from this one to the balancer's encrypt and erase. So do the last fifty. */
     static final long FIRST_PROTECTION_SEED = 600;
 
+    /** Of each thousand seeds, those from this one to the ones that encrypt end with an accident. */
+    static final long FIRST_ACCIDENT_SEED = 400;
+
     private static final long FIRST_SEED_WITH_BOTH = 950;
 
     private final long seed;
@@ -44,6 +48,7 @@ public final class Scenario {
     private final boolean keepsTombstones;
     private final BalancerCast balancer;
     private final ProtectionCast protection;
+    private final Accidents accidents;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -63,7 +68,12 @@ public final class Scenario {
         }
         boolean balances = Math.floorMod(seed, 1_000L) >= FIRST_BALANCER_SEED;
         boolean protects = Math.floorMod(seed, 1_000L) >= (balances ? FIRST_SEED_WITH_BOTH : FIRST_PROTECTION_SEED);
-        this.keepsTombstones = hasMembers || balances || protects;
+        int accident = (int) (Math.floorMod(seed, 1_000L) - FIRST_ACCIDENT_SEED);
+        boolean hasAccident = accident >= 0 && !balances && !protects;
+        if (hasAccident) {
+            Accidents.settings(accident).forEach(settings::putIfAbsent);
+        }
+        this.keepsTombstones = hasMembers || balances || protects || hasAccident;
         if (keepsTombstones) {
             // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
             settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
@@ -82,6 +92,7 @@ public final class Scenario {
         this.admin = new SimAdmin(cluster.network(), clientNode(), ids);
         this.balancer = balances ? new BalancerCast(cluster, admin, clientNode()) : null;
         this.protection = protects ? new ProtectionCast(cluster, admin, clientNode()) : null;
+        this.accidents = hasAccident ? new Accidents(cluster, admin, accident) : null;
     }
 
     private int clientNode() {
@@ -115,8 +126,8 @@ public final class Scenario {
                     protection.start(faults, erasableTopics());
                 }
             }
-            // A scenario with transactions has several times as many events per second.
-            int share = transactional ? 2 : 1;
+            // A scenario with transactions has several times as many events per second. An accident takes time too.
+            int share = (transactional ? 2 : 1) * (accidents == null ? 1 : 2);
             cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
             faults.stop();
             admin.stop();
@@ -124,6 +135,9 @@ public final class Scenario {
                 protection.stop();
             }
             cast.calm();
+            if (accidents != null && !calm) {
+                accidents.play();
+            }
             cluster.run(500);
             cast.stop();
             if (balancer != null) {
@@ -139,6 +153,9 @@ public final class Scenario {
                 cleaners.dropTombstones(RECOVERY_LIMIT_MS);
                 restartAll();
                 cast.audit();
+            }
+            if (accidents != null) {
+                accidents.audit();
             }
             queue.note("everything is well again");
         } catch (RuntimeException e) {
@@ -162,7 +179,8 @@ public final class Scenario {
                 cluster.histories().partitions(),
                 cluster.histories().forgiven(),
                 balancer == null ? Map.of() : balancer.counts(),
-                protection == null ? Map.of() : protection.counts());
+                protection == null ? Map.of() : protection.counts(),
+                accidents == null ? Map.of() : accidents.counts());
     }
 
     /** The rules of processors and share groups expect every record of their input. */
@@ -263,6 +281,19 @@ public final class Scenario {
         if (protection != null) {
             cast.addProtection(protection);
         }
+        if (accidents != null) {
+            addAccidentTopics();
+        }
         cast.start(calm);
+    }
+
+    private void addAccidentTopics() {
+        topic(SimLogs.RECENT, 1);
+        admin.move(SimLogs.RECENT, 1);
+        admin.create(Accidents.SINGLE.topic(), 1, 1);
+        awaitTopic(Accidents.SINGLE.topic());
+        cast.addProducer(List.of(new TopicPartition(SimLogs.RECENT, 0), Accidents.SINGLE));
+        topic("clicks", 1);
+        cast.addProducer(partitions("clicks", 1)).useAcksOne();
     }
 }

@@ -44,7 +44,7 @@ public final class SimulatedCluster {
         for (int id = 0; id < size; id++) {
             brokers.add(new SimBroker(id, network, zooKeeper, all, hooks));
         }
-        this.histories = new Histories(brokers, zooKeeper.server());
+        this.histories = new Histories(brokers, zooKeeper.server(), all);
         this.transactions = new Transactions(histories);
         this.checker = new Checker(histories, transactions, queue, hooks.checksStandbys());
         this.witness = new ClientWitness(histories, transactions, queue);

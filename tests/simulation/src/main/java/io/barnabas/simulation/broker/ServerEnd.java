@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The broker's end of a connection, with the rules of the socket server: one request at a time unless its handler lets
@@ -56,8 +57,8 @@ public final class ServerEnd implements SimConnection.End {
     /** Until then no request begins, because the client has exceeded a quota. */
     private long mutedUntilNs;
 
-    /** A broker opens its port before it is registered, and reads from connections afterwards. */
-    private boolean reading;
+    /** A broker opens its port before it is registered. It reads from connections afterwards, until it stops. */
+    private final BooleanSupplier reading;
 
     ServerEnd(
             SimConnection connection,
@@ -65,7 +66,9 @@ public final class ServerEnd implements SimConnection.End {
             ScheduledExecutorService loop,
             EventQueue queue,
             Time time,
-            String listener) {
+            String listener,
+            BooleanSupplier reading) {
+        this.reading = reading;
         this.connection = connection;
         this.handlers = handlers;
         this.loop = loop;
@@ -82,12 +85,11 @@ public final class ServerEnd implements SimConnection.End {
 
     /** The broker begins to read. */
     void read() {
-        reading = true;
         beginWaiting();
     }
 
     private void beginWaiting() {
-        if (beginning || !reading) {
+        if (beginning || !reading.getAsBoolean()) {
             return;
         }
         beginning = true;

@@ -85,6 +85,7 @@ public final class SimBroker {
     private StoreClusterCoordination coordination;
     private SimExecutor controllerThread;
     private boolean serving;
+    private boolean away;
     /** Connections from before the registration. */
     private final List<ServerEnd> early = new ArrayList<>();
 
@@ -212,9 +213,14 @@ public final class SimBroker {
         return isAlive() && !process.isPaused() && serving;
     }
 
+    /** A machine that is away starts no process. */
+    public void setAway(boolean isAway) {
+        away = isAway;
+    }
+
     /** Starts a new process on the existing disk. */
     public void start() {
-        if (isAlive()) {
+        if (isAlive() || away) {
             return;
         }
         if (!zooKeeper.isReachable(id)) {
@@ -273,11 +279,9 @@ public final class SimBroker {
         SimExecutor loop = thread("network thread");
         early.clear();
         network.listen(process, connection -> {
-            ServerEnd end =
-                    new ServerEnd(connection, hooks.handlers(id, broker.handlers()), loop, queue, time, LISTENER);
-            if (serving) {
-                end.read();
-            } else {
+            ServerEnd end = new ServerEnd(
+                    connection, hooks.handlers(id, broker.handlers()), loop, queue, time, LISTENER, () -> serving);
+            if (!serving) {
                 early.add(end);
             }
             return end;
@@ -433,6 +437,12 @@ public final class SimBroker {
     public void losePower() {
         process.end();
         disk.losePower(queue.random());
+    }
+
+    /** The beginning of a clean stop. */
+    public void stopTakingRequests() {
+        serving = false;
+        coordination.leave();
     }
 
     /** The end of a clean stop: flushes and closes the logs, which leaves the clean-shutdown files. */

@@ -67,6 +67,11 @@ public final class SimAdmin extends SimClient {
             Collections.shuffle(shuffled, queue.random());
             replicas = shuffled.subList(0, Math.min(3, shuffled.size()));
         }
+        reassign(partition, replicas);
+    }
+
+    /** Moves the partition to these brokers. Null cancels its move. */
+    public void reassign(TopicPartition partition, List<Integer> replicas) {
         queue.note("the administrator " + (replicas == null ? "cancels the move of " : "moves ") + partition
                 + (replicas == null ? "" : " to " + replicas));
         AlterPartitionReassignmentsRequestData request =

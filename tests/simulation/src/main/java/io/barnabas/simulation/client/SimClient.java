@@ -33,6 +33,7 @@ abstract class SimClient {
     private final List<Integer> brokers;
     private final Map<Integer, SimLink> links = new HashMap<>();
     private final Map<String, Leader> leaders = new TreeMap<>();
+    private int restores;
     int controllerId = -1;
 
     /** @param epoch leader epoch; an older one is ignored */
@@ -93,6 +94,11 @@ abstract class SimClient {
     }
 
     private void learn(MetadataResponseData response) {
+        if (restores != network.restores()) {
+            // The operator restarts the clients, because they ignore leaders with older epochs.
+            restores = network.restores();
+            leaders.clear();
+        }
         controllerId = response.controllerId();
         response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
             String key = topic.name() + "-" + partition.partitionIndex();

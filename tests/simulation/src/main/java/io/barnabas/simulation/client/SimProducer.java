@@ -34,6 +34,7 @@ public final class SimProducer extends SimClient {
     private long producerId = -1;
     private boolean stopping;
     private int keys;
+    private boolean acksOne;
 
     private record Batch(int sequence, int records) {}
 
@@ -69,6 +70,11 @@ public final class SimProducer extends SimClient {
     /** Gives the records the keys k0, k1 and so on. Without this they have none. */
     public void useKeys(int count) {
         keys = count;
+    }
+
+    /** Writes with acks=1, and so without idempotence. */
+    public void useAcksOne() {
+        acksOne = true;
     }
 
     /** Begins to write. */
@@ -162,7 +168,9 @@ public final class SimProducer extends SimClient {
 
     private ProduceRequestData request(Stream stream, Batch batch) {
         RecordBatchBuilder records = new RecordBatchBuilder(Compression.NONE);
-        records.producerState(producerId, (short) 0, batch.sequence);
+        if (!acksOne) {
+            records.producerState(producerId, (short) 0, batch.sequence);
+        }
         for (int i = 0; i < batch.records; i++) {
             String value = name + "/" + (batch.sequence + i);
             byte[] key = keys == 0 ? null : ("k" + (batch.sequence + i) % keys).getBytes(StandardCharsets.US_ASCII);
@@ -174,7 +182,7 @@ public final class SimProducer extends SimClient {
                         .setIndex(stream.partition.partition())
                         .setRecords(records.build()));
         ProduceRequestData request =
-                new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MS / 2);
+                new ProduceRequestData().setAcks((short) (acksOne ? 1 : -1)).setTimeoutMs(TIMEOUT_MS / 2);
         request.topicData().add(topic);
         return request;
     }
@@ -188,8 +196,10 @@ public final class SimProducer extends SimClient {
         }
         switch (error) {
             case NONE -> {
-                witness.onAcknowledged(
-                        stream.partition, response.baseOffset(), producerId, batch.sequence, batch.records);
+                if (!acksOne) {
+                    witness.onAcknowledged(
+                            stream.partition, response.baseOffset(), producerId, batch.sequence, batch.records);
+                }
                 stream.unacknowledged.remove(batch);
                 stream.lastError = error;
             }

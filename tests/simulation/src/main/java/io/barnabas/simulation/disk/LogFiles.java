@@ -113,9 +113,15 @@ public final class LogFiles {
         return topicPartition;
     }
 
-    /** Whether the log deletes its oldest records. Only those of the share coordinators do. */
+    /** Whether the log deletes its oldest records, as those of the share coordinators do. */
     public boolean isPruned() {
-        return topicPartition.topic().equals(InternalTopics.SHARE_GROUP_STATE);
+        return topicPartition.topic().equals(InternalTopics.SHARE_GROUP_STATE)
+                || topicPartition.topic().equals(SimLogs.RECENT);
+    }
+
+    /** Whether its folder exists, on a volume that works. */
+    public boolean isReadable() {
+        return !volume.isFailing() && volume.find(path) != null;
     }
 
     /** The id that the log had when it was last open. */

@@ -20,8 +20,13 @@ import java.util.function.Function;
 
 /** The real logs of a process. Each one that the broker gets is watched. */
 public final class SimLogs extends LogManagerLogs {
-    /** The topics whose logs are compacted. All other settings are the brokers' defaults. */
+    /** The topics whose logs are compacted. */
     public static final Set<String> COMPACTED = Set.of("__consumer_offsets", "__transaction_state", "table");
+
+    /** The only topic with retention. */
+    public static final String RECENT = "recent";
+
+    public static final int RETENTION_BYTES = 3_072;
 
     private final SimDisk disk;
     private final SimDiskThreads threads;
@@ -44,6 +49,13 @@ public final class SimLogs extends LogManagerLogs {
         for (String topic : COMPACTED) {
             overrides.onConfigChange(ConfigEntity.topic(topic), Map.of(LogConfigKeys.CLEANUP_POLICY, "compact"));
         }
+        overrides.onConfigChange(
+                ConfigEntity.topic(RECENT),
+                Map.of(
+                        LogConfigKeys.RETENTION_BYTES,
+                        Integer.toString(RETENTION_BYTES),
+                        LogConfigKeys.SEGMENT_BYTES,
+                        "1024"));
         return overrides;
     }
 

@@ -35,6 +35,7 @@ public final class SimVolume extends FileStore {
     private long changes;
     private long usableBytes = TOTAL_BYTES;
     private int operationsUntilFailure = -1;
+    private boolean dead;
     private Runnable failureListener;
     private Listener listener = new Listener() {};
 
@@ -123,9 +124,15 @@ public final class SimVolume extends FileStore {
         return operationsUntilFailure >= 0;
     }
 
-    /** The device works again, with its data intact. */
+    /** The device works again, with its data intact, unless it is dead. */
     public void repair() {
-        operationsUntilFailure = -1;
+        operationsUntilFailure = dead ? 0 : -1;
+    }
+
+    /** A dead device fails at once, and a restart does not repair it. */
+    public void setDead(boolean isDead) {
+        dead = isDead;
+        repair();
     }
 
     /** Commits the journal and flushes some of the files, like the kernel's write-back. */

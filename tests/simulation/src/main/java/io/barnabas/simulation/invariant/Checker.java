@@ -77,6 +77,12 @@ public final class Checker {
         return erasures;
     }
 
+    /** ZooKeeper has gone back to an older copy, while all brokers are down. */
+    public void onRestore() {
+        histories.onRestore();
+        invariants.forEach(Invariant::onRestore);
+    }
+
     private void onWrites(List<Write> writes) {
         try {
             invariants.forEach(invariant -> invariant.onWrites(writes));

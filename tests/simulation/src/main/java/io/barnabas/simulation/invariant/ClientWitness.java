@@ -78,6 +78,9 @@ public final class ClientWitness implements Witness {
                 () -> "producer " + producerId
                         + " was told that sequence " + sequence + " is at offset " + offset + ", where " + batch
                         + " is committed");
+        if (history != null) {
+            history.acknowledged.add(new PartitionHistory.Acknowledged(producerId, sequence));
+        }
     }
 
     @Override

@@ -37,6 +37,12 @@ final class EpochsOnlyGrow extends Invariant {
     }
 
     @Override
+    void onRestore() {
+        controllerEpoch = ControllerEpochZNode.decode(
+                histories.store().peek(ControllerEpochZNode.PATH).data());
+    }
+
+    @Override
     void onWrites(List<Write> writes) {
         for (Write write : writes) {
             if (write.path().equals(ControllerEpochZNode.PATH) && !(write instanceof Write.Check)) {

@@ -1,5 +1,6 @@
 package io.barnabas.simulation.invariant;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
@@ -10,6 +11,7 @@ import io.barnabas.coordination.znode.EligibleReplicasZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordinator.common.PartitionId;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.partition.Leader;
 import io.barnabas.simulation.broker.SimBroker;
@@ -25,7 +27,6 @@ import java.util.regex.Pattern;
 
 /** Records what happened, for the invariants. It changes nothing in the cluster. */
 public final class Histories {
-    private static final int MIN_ISR = 2;
     private static final Pattern TOPIC = Pattern.compile("/brokers/topics/([^/]+)");
     private static final Pattern STATE = Pattern.compile("/brokers/topics/([^/]+)/partitions/(\\d+)/state");
 
@@ -33,12 +34,26 @@ public final class Histories {
     private final InMemoryMetadataServer store;
     private final Map<String, PartitionHistory> partitions = new TreeMap<>();
     private final Map<String, TopicAssignment> topics = new TreeMap<>();
+    private final int minIsr;
+    private final boolean electsUncleanly;
     private int forgiven;
     private boolean apacheControls;
 
-    public Histories(List<SimBroker> brokers, InMemoryMetadataServer store) {
+    /** @param settings those of all brokers */
+    public Histories(List<SimBroker> brokers, InMemoryMetadataServer store, Map<String, String> settings) {
         this.brokers = brokers;
         this.store = store;
+        this.minIsr = Integer.parseInt(settings.get("min.insync.replicas"));
+        this.electsUncleanly = Boolean.parseBoolean(settings.get("unclean.leader.election.enable"));
+    }
+
+    int minIsr() {
+        return minIsr;
+    }
+
+    /** The transaction log has a setting of its own that forbids it. */
+    boolean mayElectUncleanly(PartitionHistory history) {
+        return electsUncleanly && !history.partition.topic().equals(InternalTopics.TRANSACTION_STATE);
     }
 
     InMemoryMetadataServer store() {
@@ -142,6 +157,30 @@ public final class Histories {
         return null;
     }
 
+    /**
+     * ZooKeeper has gone back to an older copy, while all brokers are down. A replica that is in sync there and lacks
+     * records counts as one that has lost them.
+     */
+    void onRestore() {
+        topics.clear();
+        store.dump().forEach((path, node) -> TopicZNode.ofPath(path)
+                .ifPresent(name -> topics.put(name, TopicZNode.decode(name, node.data()))));
+        for (PartitionHistory history : partitions.values()) {
+            if (of(history.partition) == history) {
+                Node node = store.peek(TopicPartitionZNode.statePath(history.partition));
+                history.state = TopicPartitionZNode.decode(
+                        history.partition, node.data(), node.stat().version());
+                history.guarantors = history.state.leaderAndIsr().isr();
+                history.guarantors.forEach(id -> history.damaged.put(id, history.committedEnd()));
+                history.eligible = List.of();
+                // Only a log can show that an epoch was used.
+                history.leaders.keySet().removeIf(epoch -> history.committed.stream()
+                        .noneMatch(batch -> batch.leaderEpoch() == epoch));
+            }
+        }
+        judgeDamage();
+    }
+
     /** Returns the end offsets of a broker's logs, for a comparison after a power loss. */
     public Map<PartitionHistory, Long> ends(SimBroker broker) {
         IdentityHashMap<PartitionHistory, Long> ends = new IdentityHashMap<>();
@@ -188,15 +227,30 @@ public final class Histories {
                     + history.guarantors.stream()
                             .filter(id -> !replicas.contains(id))
                             .count();
-            boolean promised = history.guarantors.isEmpty() || lost < Math.min(MIN_ISR, history.guarantors.size());
+            boolean promised = history.guarantors.isEmpty() || lost < Math.min(minIsr, history.guarantors.size());
             if (!history.damaged.isEmpty() && !promised) {
-                history.forgiven = true;
-                forgiven++;
+                forgive(history);
             }
         }
     }
 
-    private List<Integer> replicas(PartitionHistory history) {
+    private void forgive(PartitionHistory history) {
+        forgiven += history.forgiven ? 0 : 1;
+        history.forgiven = true;
+    }
+
+    /** Whether the state that was just written elects a replica that need not be complete, and may do so. */
+    private boolean isUncleanElection(PartitionHistory history) {
+        int leader = history.state.leaderAndIsr().leader();
+        if (!mayElectUncleanly(history) || leader < 0 || history.stateBefore == null) {
+            return false;
+        }
+        LeaderAndIsr before = history.stateBefore.leaderAndIsr();
+        boolean trusted = before.isr().contains(leader) || history.guarantors.contains(leader);
+        return before.leader() != leader && (!trusted || history.damaged.containsKey(leader));
+    }
+
+    List<Integer> replicas(PartitionHistory history) {
         return topics.get(history.partition.topic())
                 .partitions()
                 .get(history.partition.partition())
@@ -206,10 +260,19 @@ public final class Histories {
     /** Apache's controller keeps no eligible replicas, and knows nothing of unclean starts. */
     private void onState(PartitionHistory history, Node node) {
         List<Integer> isr = history.state.leaderAndIsr().isr();
+        if (!apacheControls && isUncleanElection(history)) {
+            history.electedUncleanly = true;
+            forgive(history);
+        }
         if (apacheControls) {
             history.guarantors = isr.stream().anyMatch(history.damaged::containsKey) ? isr.subList(0, 1) : isr;
-        } else if (isr.size() >= Math.min(MIN_ISR, replicas(history).size())) {
+        } else if (isr.size() >= Math.min(minIsr, replicas(history).size())) {
             history.guarantors = isr;
+        }
+        int leader = history.state.leaderAndIsr().leader();
+        if (leader >= 0 && brokers.get(leader).isAlive()) {
+            history.lastLeader = leader;
+            history.lastComplete = history.guarantors;
         }
         Node eligible = store.peek(EligibleReplicasZNode.path(history.partition));
         history.eligible =

@@ -41,6 +41,9 @@ abstract class Invariant {
     /** ZooKeeper has applied a transaction. */
     void onWrites(List<Write> writes) {}
 
+    /** ZooKeeper has gone back to an older copy. */
+    void onRestore() {}
+
     /** The state of a partition was written in ZooKeeper. {@code before} is null for the first one. */
     void onStateWritten(PartitionHistory history, io.barnabas.metadata.PartitionRegistration before) {}
 

@@ -43,6 +43,15 @@ public final class PartitionHistory {
     /** The last in-sync set that was large enough to commit records. */
     List<Integer> guarantors = List.of();
 
+    /** The latest leader in ZooKeeper that was alive, also if the partition has none now. */
+    int lastLeader = -1;
+
+    /** The guarantors of that time. A dead leader commits nothing, so they stay complete whatever ZooKeeper says later. */
+    List<Integer> lastComplete = List.of();
+
+    /** The batches that idempotent producers got acknowledged with acks=all, oldest first. */
+    final List<Acknowledged> acknowledged = new ArrayList<>();
+
     /** The eligible leader replicas in ZooKeeper. */
     List<Integer> eligible = List.of();
 
@@ -55,6 +64,11 @@ public final class PartitionHistory {
     PartitionRegistration stateBefore;
     /** Whether more disks lost data at once than min.insync.replicas tolerates. The records are then no longer guaranteed. */
     boolean forgiven;
+    /** Whether an unclean election has given records up. */
+    boolean electedUncleanly;
+
+    /** Identifies a batch at any offset. */
+    record Acknowledged(long producerId, int sequence) {}
 
     PartitionHistory(Uuid topicId, TopicPartition partition) {
         this.topicId = topicId;

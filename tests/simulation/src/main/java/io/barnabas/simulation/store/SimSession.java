@@ -124,15 +124,20 @@ public final class SimSession {
     }
 
     private void comeBack() {
-        suspended = false;
         // The old connection is closed, and its messages are lost.
         toServer.loseAll();
         if (isLiveAtServer()) {
-            store.reconnect();
+            suspended = !store.reconnect();
         } else {
             queue.note(process + " learns that its ZooKeeper session is gone");
-            store.learnOfExpiry();
+            suspended = !store.learnOfExpiry();
         }
+    }
+
+    /** The server has ended, and no request on its way arrives. */
+    void onServerStopped() {
+        suspend();
+        toServer.loseAll();
     }
 
     /** Breaks the connection. It is restored soon, unless the network is cut. */

@@ -1,6 +1,7 @@
 package io.barnabas.simulation.store;
 
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
+import io.barnabas.coordination.memory.InMemoryMetadataServer.Backup;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimNetwork;
 import io.barnabas.simulation.world.SimProcess;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * ZooKeeper as one server that never fails. Connections to it can break. A session without heartbeats ends after its
+ * ZooKeeper as one server. Connections to it can break. A session without heartbeats ends after its
  * timeout, on the server's clock.
  */
 public final class SimZooKeeper {
@@ -47,6 +48,12 @@ public final class SimZooKeeper {
         SimSession session = new SimSession(this, network, process);
         sessions.add(session);
         return session;
+    }
+
+    /** The server restarts with this data. */
+    public void restartWith(Backup data) {
+        sessions.forEach(SimSession::onServerStopped);
+        server.restore(data);
     }
 
     private void tick() {

@@ -27,6 +27,7 @@ public final class SimNetwork {
     private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
 
     private CallObserver callObserver = (client, request) -> () -> {};
+    private int restores;
 
     /** Sees requests as their clients do. */
     @FunctionalInterface
@@ -57,6 +58,15 @@ public final class SimNetwork {
 
     public SimNetwork(EventQueue queue) {
         this.queue = queue;
+    }
+
+    /** Tells all clients that ZooKeeper was restored, so that leader epochs may have gone back. */
+    public void onRestore() {
+        restores++;
+    }
+
+    public int restores() {
+        return restores;
     }
 
     public EventQueue queue() {
