@@ -398,6 +398,20 @@ abstract class ControllerContract {
     }
 
     @Test
+    void shouldNotTakeTheMarkOfARestoreForAForeignZnode() {
+        // Given
+        controllerOfT();
+        MetadataStore store = connect();
+        write(store, Write.create("/barnabas/unclean_starts/restore", null));
+
+        // When
+        join(3);
+
+        // Then
+        Await.until("the controller has acted", () -> !exists(store, "/barnabas/unclean_starts/restore"));
+    }
+
+    @Test
     void shouldDeleteATopicWhoseZnodesHaveForeignChildren() {
         // Given
         controllerOfT();
