@@ -67,17 +67,21 @@ final class BackgroundThreads {
 
     /** Lets running tasks finish, drops the others. */
     void stop() {
-        List<ScheduledThreadPoolExecutor> all = List.of(
+        // The controller's requests hand work to the other threads, and would fail half done if one of those refused it.
+        stop(List.of(stateChanges));
+        stop(List.of(
                 scheduler,
                 logScheduler,
-                stateChanges,
                 coordinatorTimers,
                 groupLoader,
                 transactionLoader,
                 conversions,
                 assignors,
                 balancer,
-                logRewriter);
+                logRewriter));
+    }
+
+    private static void stop(List<ScheduledThreadPoolExecutor> all) {
         all.forEach(ScheduledThreadPoolExecutor::shutdown);
         try {
             boolean done = true;
