@@ -79,11 +79,10 @@ public final class EligibleReplicaTracker {
     public Decision track(Decision decision, MinIsrSettings settings, Map<Integer, CleanStop> stops) {
         Map<TopicPartition, List<Integer>> reassigned = newReplicas(decision);
         List<ControllerRecord> records = new ArrayList<>(decision.records());
-        records.replaceAll(record -> record instanceof PartitionChanged changed
-                        && !changed.unclean()
-                        && changed.eligible() == null
-                ? track(changed, reassigned.get(changed.partition()), settings, stops)
-                : record);
+        records.replaceAll(
+                record -> record instanceof PartitionChanged changed && !changed.unclean() && changed.eligible() == null
+                        ? track(changed, reassigned.get(changed.partition()), settings, stops)
+                        : record);
         return new Decision(records, decision.notices(), decision.followUps());
     }
 

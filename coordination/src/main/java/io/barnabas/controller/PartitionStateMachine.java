@@ -128,12 +128,12 @@ final class PartitionStateMachine {
     /** Gives leaderless partitions a leader if any replica is online. Records may be lost. */
     List<ControllerRecord> electUnclean(
             Collection<TopicPartition> partitions, Map<TopicPartition, List<ReportedLog>> reports) {
-        List<ControllerRecord> records = new ArrayList<>(changes(partitions, (partition, now) -> reassessed(
-                        partition, now)
-                .filter(LeaderAndIsr::hasLeader)
-                .or(() -> lastResort.eligible(partition, now))
-                .or(() ->
-                        lastResort.amongCandidates(partition, now, reports.getOrDefault(partition, List.of()), false))));
+        List<ControllerRecord> records =
+                new ArrayList<>(changes(partitions, (partition, now) -> reassessed(partition, now)
+                        .filter(LeaderAndIsr::hasLeader)
+                        .or(() -> lastResort.eligible(partition, now))
+                        .or(() -> lastResort.amongCandidates(
+                                partition, now, reports.getOrDefault(partition, List.of()), false))));
         Set<TopicPartition> rest = new TreeSet<>(partitions);
         rest.removeAll(Decision.partitions(records));
         Rule unclean = (partition, now) -> lastResort

@@ -38,8 +38,7 @@ public final class LeaderProbe {
         /** The likely causes, and the way out. */
         public String advice() {
             return switch (error) {
-                case REQUEST_TIMED_OUT ->
-                    "It does not answer. If it hangs, stop it, so that other replicas take over.";
+                case REQUEST_TIMED_OUT -> "It does not answer. If it hangs, stop it, so that other replicas take over.";
                 case KAFKA_STORAGE_ERROR ->
                     "It answers KAFKA_STORAGE_ERROR: the logs are offline. Its logs/server.log and"
                             + " logs/state-change.log say why.";

@@ -23,11 +23,10 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
     /** Merges the answers, which are by broker id. */
     public static List<ReportedProblem> of(SortedMap<Integer, DescribeProblemsResponseData> answers) {
         Map<String, ReportedProblem> kinds = new LinkedHashMap<>();
-        answers.forEach((id, answer) -> answer.problems()
-                .forEach(problem -> kinds.computeIfAbsent(
-                                problem.title(), kind -> new ReportedProblem(kind, new TreeMap<>()))
-                        .byBroker()
-                        .put(id, problem)));
+        answers.forEach((id, answer) -> answer.problems().forEach(problem -> kinds.computeIfAbsent(
+                        problem.title(), kind -> new ReportedProblem(kind, new TreeMap<>()))
+                .byBroker()
+                .put(id, problem)));
         return List.copyOf(kinds.values());
     }
 

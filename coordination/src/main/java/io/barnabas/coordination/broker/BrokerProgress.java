@@ -63,9 +63,11 @@ final class BrokerProgress {
                 return writes;
             }
             restored = true;
-            LOG.warn("ZooKeeper is older than the logs of broker {}, so it was restored from a backup. Leaders are elected"
-                    + " by comparing logs, and records that a leader lacks are set aside. That needs a Barnabas"
-                    + " controller, and partitions with a replica on Apache Kafka are not repaired", id);
+            LOG.warn(
+                    "ZooKeeper is older than the logs of broker {}, so it was restored from a backup. Leaders are elected"
+                            + " by comparing logs, and records that a leader lacks are set aside. That needs a Barnabas"
+                            + " controller, and partitions with a replica on Apache Kafka are not repaired",
+                    id);
             long lastWritten = own.orElseThrow().stat().mzxid();
             // Only the first broker reports it: a late one must not depose the leaders again.
             if (nodes.get(1).filter(node -> node.stat().mzxid() > lastWritten).isEmpty()) {
@@ -109,7 +111,8 @@ final class BrokerProgress {
     private void write() {
         int covered = unwritten.get();
         long next = count.incrementAndGet();
-        Write write = Write.setData(ProgressZNode.path(brokerId), ProgressZNode.encode(next), MetadataStore.ANY_VERSION);
+        Write write =
+                Write.setData(ProgressZNode.path(brokerId), ProgressZNode.encode(next), MetadataStore.ANY_VERSION);
         store.multi(List.of(write))
                 .thenRunAsync(() -> environment.memory().rememberProgress(next), disk)
                 .whenComplete((nothing, thrown) -> {

@@ -24,22 +24,24 @@ import java.util.concurrent.CompletableFuture;
 final class StartZNodes {
     /** Folders to make sure of, parents first. */
     static final List<String> FOLDERS = List.of(
-            "/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT, ProgressZNode.PARENT);
+            "/barnabas",
+            BrokerProfileZNode.PARENT,
+            UncleanStartZNode.PARENT,
+            CleanStopZNode.PARENT,
+            ProgressZNode.PARENT);
 
     private StartZNodes() {}
 
     /** @param first whether this process has not been registered before */
     static CompletableFuture<List<Write>> writes(MetadataStore store, int brokerId, BrokerStart start, boolean first) {
         String path = BrokerProfileZNode.path(brokerId);
-        return Futures.optional(store.get(path))
-                .thenCombine(deletableMarks(store, brokerId), (last, marks) -> {
-                    List<Write> writes = new ArrayList<>(first ? mark(brokerId, start, last, marks) : List.of());
-                    byte[] data = BrokerProfileZNode.encode(start);
-                    writes.add(last.map(node ->
-                                    Write.setData(path, data, node.stat().version()))
-                            .orElseGet(() -> Write.create(path, data)));
-                    return writes;
-                });
+        return Futures.optional(store.get(path)).thenCombine(deletableMarks(store, brokerId), (last, marks) -> {
+            List<Write> writes = new ArrayList<>(first ? mark(brokerId, start, last, marks) : List.of());
+            byte[] data = BrokerProfileZNode.encode(start);
+            writes.add(last.map(node -> Write.setData(path, data, node.stat().version()))
+                    .orElseGet(() -> Write.create(path, data)));
+            return writes;
+        });
     }
 
     /** The paths of the broker's marks. One with a foreign child stays, because it would fail the registration. */
@@ -49,7 +51,8 @@ final class StartZNodes {
                         .filter(name -> UncleanStartZNode.brokerId(name).equals(OptionalInt.of(brokerId)))
                         .map(UncleanStartZNode::path)
                         .map(path -> Futures.optional(store.children(path))
-                                .thenApply(children -> children.filter(List::isEmpty).map(none -> path)))
+                                .thenApply(children ->
+                                        children.filter(List::isEmpty).map(none -> path)))
                         .toList()))
                 .thenApply(paths -> paths.stream().flatMap(Optional::stream).toList());
     }

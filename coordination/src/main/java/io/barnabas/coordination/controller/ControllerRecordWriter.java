@@ -264,16 +264,18 @@ final class ControllerRecordWriter {
                     // The deletion mark is removed last, so that an interrupted deletion is resumed.
                     String config = ConfigZNode.path(ConfigEntity.topic(topic));
                     String mark = DeleteTopicsZNode.path(topic);
-                    CompletableFuture<Void> last = removeExtraConfigs(topic).thenCompose(nothing -> fenced.delete(
-                            List.of(TopicPartitionZNode.partitionsPath(topic), TopicZNode.path(topic), config, mark)));
+                    CompletableFuture<Void> last = removeExtraConfigs(topic)
+                            .thenCompose(nothing -> fenced.delete(List.of(
+                                    TopicPartitionZNode.partitionsPath(topic), TopicZNode.path(topic), config, mark)));
                     deletes.add(last);
                     // Some znodes may be missing, or have foreign children.
                     return Futures.all(deletes)
-                            .exceptionallyCompose(thrown -> FencedStore.isObstacle(thrown) && last.isCompletedExceptionally()
-                                    ? fenced.deleteTree(config)
-                                            .thenCompose(nothing -> fenced.deleteTree(TopicZNode.path(topic)))
-                                            .thenCompose(nothing -> fenced.deleteTree(mark))
-                                    : CompletableFuture.failedFuture(thrown));
+                            .exceptionallyCompose(
+                                    thrown -> FencedStore.isObstacle(thrown) && last.isCompletedExceptionally()
+                                            ? fenced.deleteTree(config)
+                                                    .thenCompose(nothing -> fenced.deleteTree(TopicZNode.path(topic)))
+                                                    .thenCompose(nothing -> fenced.deleteTree(mark))
+                                            : CompletableFuture.failedFuture(thrown));
                 });
     }
 

@@ -97,9 +97,9 @@ public final class InMemoryMetadataStore implements MetadataStore {
     }
 
     private boolean acceptsServer() {
-        refusal = KnownData.refusal(server.zxid(), seenZxid).or(() -> known.refusal(
-                        path -> CompletableFuture.completedFuture(server.find(path)))
-                .join());
+        refusal = KnownData.refusal(server.zxid(), seenZxid)
+                .or(() -> known.refusal(path -> CompletableFuture.completedFuture(server.find(path)))
+                        .join());
         return refusal.isEmpty();
     }
 

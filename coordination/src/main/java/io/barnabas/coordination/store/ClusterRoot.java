@@ -29,17 +29,19 @@ public final class ClusterRoot {
         return clusterId(store)
                 .thenCombine(clusterInOurFolder, (id, taken) -> {
                     if (taken) {
-                        throw new CoordinationException("Another Kafka cluster has the chroot /barnabas below the path of"
-                                + " zookeeper.connect. This broker keeps its own znodes there, and would break that cluster."
-                                + " If the broker belongs to it, add /barnabas to zookeeper.connect. Otherwise move one of"
-                                + " the two clusters to another chroot.");
+                        throw new CoordinationException(
+                                "Another Kafka cluster has the chroot /barnabas below the path of"
+                                        + " zookeeper.connect. This broker keeps its own znodes there, and would break that cluster."
+                                        + " If the broker belongs to it, add /barnabas to zookeeper.connect. Otherwise move one of"
+                                        + " the two clusters to another chroot.");
                     }
                     return id;
                 })
                 .thenCombine(inOurFolder, (id, marker) -> {
                     if (id.isEmpty() && marker.isPresent()) {
-                        throw new CoordinationException("The chroot of zookeeper.connect is the folder /barnabas of another"
-                                + " cluster, which a new cluster would break. Choose another chroot.");
+                        throw new CoordinationException(
+                                "The chroot of zookeeper.connect is the folder /barnabas of another"
+                                        + " cluster, which a new cluster would break. Choose another chroot.");
                     }
                     return id;
                 });

@@ -73,8 +73,9 @@ public final class FencedStore {
                 return CompletableFuture.failedFuture(thrown);
             }
             if (paths.size() > 1) {
-                return Futures.all(
-                        paths.stream().map(path -> deleteLeniently(List.of(path))).toList());
+                return Futures.all(paths.stream()
+                        .map(path -> deleteLeniently(List.of(path)))
+                        .toList());
             }
             if (MetadataStoreException.codeOf(thrown) != Code.NO_NODE) {
                 warnOfLeftover(thrown);
@@ -106,8 +107,9 @@ public final class FencedStore {
 
     CompletableFuture<Void> deleteChildren(String path) {
         return Futures.orElse(store.children(path), Code.NO_NODE, List.<String>of())
-                .thenCompose(names -> Futures.all(
-                        names.stream().map(name -> deleteTree(path + "/" + name)).toList()));
+                .thenCompose(names -> Futures.all(names.stream()
+                        .map(name -> deleteTree(path + "/" + name))
+                        .toList()));
     }
 
     /**

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * do the writes of other users. So the server must also have the anchor, and the newest change of a persistent znode.
  */
 public final class KnownData {
-    private static final String CURE = " Check that ZooKeeper's volume is mounted, and its dataDir. The connection returns"
-            + " by itself when the data is back. To use a restored backup instead, restart all brokers.";
+    private static final String CURE =
+            " Check that ZooKeeper's volume is mounted, and its dataDir. The connection returns"
+                    + " by itself when the data is back. To use a restored backup instead, restart all brokers.";
 
     /**
      * A znode of the server in question.

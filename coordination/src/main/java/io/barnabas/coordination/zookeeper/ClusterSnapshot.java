@@ -118,8 +118,8 @@ public record ClusterSnapshot(
         for (Write write : writes) {
             // The check always fails, so nothing is written. ZooKeeper reports the first failure of a transaction.
             Write check = Write.check(ClusterIdZNode.PATH, Integer.MAX_VALUE);
-            Throwable thrown = store.await(store.multi(List.of(write, check))
-                    .handle((results, failure) -> Futures.cause(failure)));
+            Throwable thrown = store.await(
+                    store.multi(List.of(write, check)).handle((results, failure) -> Futures.cause(failure)));
             if (MetadataStoreException.codeOf(thrown) == Code.NO_AUTH) {
                 throw new CoordinationException("A broker keeps its own znodes below /barnabas, but ZooKeeper at "
                         + config.connect() + " does not let it write there: " + thrown.getMessage()

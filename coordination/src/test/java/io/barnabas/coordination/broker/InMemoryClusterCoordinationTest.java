@@ -13,8 +13,8 @@ import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.Futures;
-import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ProgressZNode;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -213,8 +213,8 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
             ClusterCoordination restarted = register(id, disk);
             assertFalse(restarted.isRestored());
             restarted.close();
-            Await.value(store.multi(
-                    List.of(Write.setData(ProgressZNode.path(id), ProgressZNode.encode(0), MetadataStore.ANY_VERSION))));
+            Await.value(store.multi(List.of(
+                    Write.setData(ProgressZNode.path(id), ProgressZNode.encode(0), MetadataStore.ANY_VERSION))));
         }
 
         // When: a controller has acted on the first one's mark before the second one returns

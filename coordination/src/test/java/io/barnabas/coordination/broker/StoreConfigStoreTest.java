@@ -78,7 +78,8 @@ class StoreConfigStoreTest {
 
         // Then
         assertEquals(
-                300, changes.stream().map(change -> change.join().size()).distinct().count());
+                300,
+                changes.stream().map(change -> change.join().size()).distinct().count());
     }
 
     @Test

@@ -30,9 +30,8 @@ class KnownDataTest {
     }
 
     private String refusalOfTheStart() {
-        return assertThrows(
-                        CompletionException.class,
-                        () -> ClusterRoot.inspect(store).join())
+        return assertThrows(CompletionException.class, () -> ClusterRoot.inspect(store)
+                        .join())
                 .getMessage();
     }
 

@@ -133,7 +133,9 @@ class LostDataTest {
         Await.value(store.multi(List.of(Write.create("/topics", null))));
         try (Stream<Path> files = Files.walk(folder.resolve("real"))) {
             for (Path file : files.toList()) {
-                Files.copy(file, folder.resolve("backup").resolve(folder.resolve("real").relativize(file)));
+                Files.copy(
+                        file,
+                        folder.resolve("backup").resolve(folder.resolve("real").relativize(file)));
             }
         }
         Await.value(store.multi(List.of(Write.create("/topics/new", null))));

@@ -67,7 +67,8 @@ final class BackgroundThreads {
 
     /** Lets running tasks finish, drops the others. */
     void stop() {
-        // The controller's requests hand work to the other threads, and would fail half done if one of those refused it.
+        // The controller's requests hand work to the other threads, and would fail half done if one of those refused
+        // it.
         stop(List.of(stateChanges));
         stop(List.of(
                 scheduler,

@@ -21,7 +21,8 @@ class BrokerIdentityTest {
         new BrokerMetadataCheckpoint(dir).write(MetaProperties.of(1, "ours"));
 
         // Then
-        String message = assertThrows(StartupException.class, BrokerIdentity.remembered(List.of(dir))::throwIfInAnyCluster)
+        String message = assertThrows(
+                        StartupException.class, BrokerIdentity.remembered(List.of(dir))::throwIfInAnyCluster)
                 .getMessage();
         assertTrue(message.contains("chroot") && message.contains("mounted"), message);
     }

@@ -65,7 +65,8 @@ final class BrokersStep implements Step {
             return Finding.skipped("not looked at: Apache Kafka's brokers do not report their problems");
         }
         List<ReportedProblem> problems = ReportedProblem.of(answers);
-        String connection = examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
+        String connection =
+                examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
         for (ReportedProblem problem : problems) {
             lines.add(problem.title());
             problem.lines(topic -> true).forEach(line -> lines.add(INDENT + line));

@@ -76,7 +76,8 @@ final class StrayKeys {
     /** The directories that have a key, or have not been looked at yet. It does not access the disk. */
     List<StrayKey> describe(Predicate<String> topics) {
         return upkeep.strays().stream()
-                .filter(stray -> upkeep.keys().isMarked() && topics.test(stray.partition().topic()))
+                .filter(stray -> upkeep.keys().isMarked()
+                        && topics.test(stray.partition().topic()))
                 .map(stray -> new StrayKey()
                         .setPath(stray.path().toString())
                         .setMasterKey(masterKeys.getOrDefault(stray.path(), UNKNOWN)))

@@ -80,9 +80,7 @@ final class DuplicateLogs {
     /** Null if the directory is offline. */
     private static Copy read(LogDirLoader loader, TopicPartition tp) {
         try {
-            return loader.dir().isOffline()
-                    ? null
-                    : read(loader.dir().path().resolve(LogFileNames.directoryName(tp)));
+            return loader.dir().isOffline() ? null : read(loader.dir().path().resolve(LogFileNames.directoryName(tp)));
         } catch (IOException e) {
             loader.dir().takeOffline("Error while comparing two logs of " + tp, e);
             return null;

@@ -167,7 +167,9 @@ public final class LogUpkeep {
 
     /** The stray directories of the log directories that are online. It does not access the disk. */
     public List<StrayDir> strays() {
-        return dirs.online().stream().flatMap(dir -> dir.strays().all().stream()).toList();
+        return dirs.online().stream()
+                .flatMap(dir -> dir.strays().all().stream())
+                .toList();
     }
 
     /** The name of the master key that a stray directory needs; empty if it has no key. */
@@ -181,7 +183,10 @@ public final class LogUpkeep {
         change(dir, stray.path(), () -> {
             TopicKey key = keys().open(contexts.apply(dir, stray.partition()), stray.path());
             if (key != null) {
-                keys().store(dir, stray.path(), keys().ring().rewrap(stray.partition().topic(), key));
+                keys().store(
+                                dir,
+                                stray.path(),
+                                keys().ring().rewrap(stray.partition().topic(), key));
             }
         });
     }
@@ -189,7 +194,10 @@ public final class LogUpkeep {
     /** Opens a stray directory as a log whose settings ask for no encryption. */
     public void openAsPlain(StrayDir stray, Work work) throws IOException {
         LogDir dir = dirOf(stray);
-        change(dir, stray.path(), () -> open(dir, stray.path(), stray.partition().topic(), false, work));
+        change(
+                dir,
+                stray.path(),
+                () -> open(dir, stray.path(), stray.partition().topic(), false, work));
     }
 
     private LogDir dirOf(StrayDir stray) {

@@ -21,8 +21,12 @@ public final class PrivateApis {
         ApiVersionsRequestData named = new ApiVersionsRequestData()
                 .setClientSoftwareName(ApiKeys.OWN_CLIENT_SOFTWARE)
                 .setClientSoftwareVersion(AppInfo.barnabasVersion());
-        return brokers.send(id, named, API_VERSIONS_WITH_CLIENT_NAME, (ApiVersionsResponseData versions) ->
-                        versions.apiKeys().stream().anyMatch(api -> api.apiKey() == request.apiKey()))
+        return brokers.send(
+                        id,
+                        named,
+                        API_VERSIONS_WITH_CLIENT_NAME,
+                        (ApiVersionsResponseData versions) ->
+                                versions.apiKeys().stream().anyMatch(api -> api.apiKey() == request.apiKey()))
                 .thenCompose(hasApi -> hasApi
                         ? brokers.send(id, request, 0, (T read) -> Optional.of(read))
                         : CompletableFuture.completedFuture(Optional.empty()));

@@ -145,10 +145,9 @@ public final class ClusterBroker {
 
     /** Returns once ZooKeeper holds no registration of this broker. */
     public void awaitUnregistered() {
-        Await.until(
-                "the session of broker " + id + " ends",
-                START_LIMIT,
-                () -> !zooKeeper.children("/brokers/ids").contains(Integer.toString(id)));
+        Await.until("the session of broker " + id + " ends", START_LIMIT, () -> !zooKeeper
+                .children("/brokers/ids")
+                .contains(Integer.toString(id)));
     }
 
     /** SIGKILL. */

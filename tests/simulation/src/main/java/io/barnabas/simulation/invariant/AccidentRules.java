@@ -212,8 +212,7 @@ public final class AccidentRules {
             }
             // The other batches were written with acks=all, and are not acknowledged.
             for (StoredBatch batch : tail) {
-                if (!batch.view().hasProducerId()
-                        && !history.partition.topic().startsWith("__")) {
+                if (!batch.view().hasProducerId() && !history.partition.topic().startsWith("__")) {
                     StoredBatch known = history.committedAt(batch.baseOffset());
                     if (known == null || !known.isSame(batch)) {
                         throw new InvariantViolation(

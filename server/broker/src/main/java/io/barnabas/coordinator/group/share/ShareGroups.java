@@ -37,7 +37,8 @@ final class ShareGroups {
             return find(groupId);
         }
         ModernGroup group = new ModernGroup(groupId, GroupType.SHARE);
-        // Apache Kafka 4 makes a classic group of any offset that it replays, and keeps it after the offset's tombstone.
+        // Apache Kafka 4 makes a classic group of any offset that it replays, and keeps it after the offset's
+        // tombstone.
         records.addAll(groups.beforeCreation(groupId, true));
         records.addAll(ModernRecords.creation(group, ModernGroup.FIRST_EPOCH));
         return group;

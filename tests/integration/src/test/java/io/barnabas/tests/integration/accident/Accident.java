@@ -248,7 +248,9 @@ enum Accident {
             scene.usual().stop(1, 2, 3);
             for (int id : List.of(1, 2, 3)) {
                 for (Path file : Folders.tree(scene.disks(id))) {
-                    if (file.getFileName().toString().matches("meta\\.properties|.*-checkpoint|\\.kafka_cleanshutdown")) {
+                    if (file.getFileName()
+                            .toString()
+                            .matches("meta\\.properties|.*-checkpoint|\\.kafka_cleanshutdown")) {
                         Files.delete(file);
                     }
                 }
@@ -271,7 +273,8 @@ enum Accident {
         @Override
         Place place(Path work) throws IOException {
             Optional<Path> library;
-            try (Stream<Path> found = Files.find(Path.of("/usr/lib"), 3, (file, kind) -> file.endsWith("libfaketimeMT.so.1"))) {
+            try (Stream<Path> found =
+                    Files.find(Path.of("/usr/lib"), 3, (file, kind) -> file.endsWith("libfaketimeMT.so.1"))) {
                 library = found.findAny();
             }
             assumeTrue(library.isPresent(), "libfaketime is not installed");
@@ -320,7 +323,9 @@ enum Accident {
         try (ClusterAdmin admin = new ClusterAdmin(scene.cluster)) {
             var small = new AlterConfigOp(new ConfigEntry("segment.bytes", "1000"), AlterConfigOp.OpType.SET);
             var topic = new ConfigResource(ConfigResource.Type.TOPIC, Partitions.TOPIC);
-            ClusterAdmin.get(admin.admin().incrementalAlterConfigs(Map.of(topic, List.of(small))).all());
+            ClusterAdmin.get(admin.admin()
+                    .incrementalAlterConfigs(Map.of(topic, List.of(small)))
+                    .all());
             Await.until("there are five segments", Scene.LIMIT, () -> {
                 scene.write(0, -1);
                 return segments(scene, 1).size() >= 5;

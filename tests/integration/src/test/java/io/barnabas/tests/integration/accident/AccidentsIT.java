@@ -58,7 +58,8 @@ class AccidentsIT {
             logs.of(scene.cluster);
             accident.happen(scene);
             Outcome outcome = scene.settle(isOurs && accident.isRepaired);
-            System.out.println(accident + ", " + product + ": of " + scene.acknowledged().size() + ", " + outcome);
+            System.out.println(
+                    accident + ", " + product + ": of " + scene.acknowledged().size() + ", " + outcome);
             if (isOurs) {
                 assertEquals(scene.acknowledged(), outcome.kept(), "the acknowledged records on the disks");
             }

@@ -35,9 +35,10 @@ final class Partitions {
 
     /** Returns the offset of the record, or -1 if the broker has not acknowledged it. */
     static long write(ClusterBroker broker, int partition, int acks, String value) {
-        MemoryRecords batch =
-                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(System.currentTimeMillis(), value.getBytes(StandardCharsets.UTF_8)));
-        ProduceRequestData request = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(PRODUCE_LIMIT_MS);
+        MemoryRecords batch = MemoryRecords.withRecords(
+                Compression.NONE, new SimpleRecord(System.currentTimeMillis(), value.getBytes(StandardCharsets.UTF_8)));
+        ProduceRequestData request =
+                new ProduceRequestData().setAcks((short) acks).setTimeoutMs(PRODUCE_LIMIT_MS);
         request.topicData()
                 .add(new TopicProduceData()
                         .setName(TOPIC)

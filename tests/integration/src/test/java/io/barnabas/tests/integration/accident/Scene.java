@@ -87,7 +87,9 @@ final class Scene implements AutoCloseable {
     void createWithoutWaiting(List<Integer> replicas) {
         try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
             admin.awaitBrokers(1, 2, 3);
-            ClusterAdmin.get(admin.admin().createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas)))).all());
+            ClusterAdmin.get(admin.admin()
+                    .createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas))))
+                    .all());
         }
         acknowledged.putIfAbsent(0, new HashSet<>());
     }
@@ -97,7 +99,9 @@ final class Scene implements AutoCloseable {
         try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
             admin.delete(List.of(TOPIC));
         }
-        Await.until("the topic's znode is gone", LIMIT, () -> zooKeeper.children("/brokers/topics").isEmpty());
+        Await.until("the topic's znode is gone", LIMIT, () -> zooKeeper
+                .children("/brokers/topics")
+                .isEmpty());
         acknowledged.clear();
     }
 
@@ -121,7 +125,11 @@ final class Scene implements AutoCloseable {
 
     void write(int partition, int acks) {
         for (int i = 0; i < RECORDS_PER_WRITE; i++) {
-            Await.until("partition " + partition + " takes a record", LIMIT, () -> writeOnce(partition, acks), cluster::state);
+            Await.until(
+                    "partition " + partition + " takes a record",
+                    LIMIT,
+                    () -> writeOnce(partition, acks),
+                    cluster::state);
         }
     }
 
@@ -266,8 +274,10 @@ final class Scene implements AutoCloseable {
         Set<String> values = new HashSet<>();
         for (int id = 1; id <= 3; id++) {
             for (Path file : Folders.tree(disks(id))) {
-                if (file.toString().endsWith(".log") && !file.getParent().toString().endsWith("-delete")) {
-                    values.addAll(Partitions.values(MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file)))));
+                if (file.toString().endsWith(".log")
+                        && !file.getParent().toString().endsWith("-delete")) {
+                    values.addAll(Partitions.values(
+                            MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file)))));
                 }
             }
         }
