@@ -50,6 +50,7 @@ import io.barnabas.server.link.LinksByBroker;
 import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.BrokerProblems;
+import io.barnabas.server.replica.OtherReplicas;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
 import io.barnabas.server.security.token.DelegationTokens;
@@ -346,6 +347,7 @@ public final class BrokerFeatures {
 
     private Feature createStrayLogs(IntFunction<EndPoint> endPoints) {
         BrokerClient leaders = brokerClient(endPoints, "stray-logs");
+        replicaManager.setOtherReplicas(new OtherReplicas(leaders));
         BrokerExecutors executors = ports.executors();
         StrayLogs strays = new StrayLogs(
                 brokerId,

@@ -7,14 +7,17 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
+import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Decides which roles a replica takes whose log lacks segments. It refuses to be in sync beside another replica, as on a failed disk,
- * so any controller removes it from the ISR. Outside the ISR it sets its log aside and copies the leader's. As the last in-sync
- * replica it leads with what it has. Used on the thread that applies the controller's requests.
+ * Decides which roles a replica takes whose log lacks segments. It refuses to be in sync beside a whole replica, as on a failed disk,
+ * so any controller removes it from the ISR. Outside the ISR it sets its log aside and copies a whole leader's. Otherwise it leads or
+ * follows with what it has, so that writes go on. Used on the thread that applies the controller's requests.
  */
 final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
@@ -25,12 +28,41 @@ final class DamagedReplicas {
     private final ReplicaFetchers fetchers;
     private final LongSupplier nowMs;
     private final Map<LogRepair, Long> aloneSinceMs = new WeakHashMap<>();
+    private final Map<LogRepair, Survey> surveys = new WeakHashMap<>();
+    private volatile Others others;
+
+    /** Asks the replica on another broker. The futures fail without an answer. */
+    interface Others {
+        CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp);
+
+        CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset);
+    }
+
+    private enum Answer {
+        NONE,
+        WHOLE,
+        /** It is damaged too, but a higher log start offset would delete records that it has. */
+        STARTS_EARLIER,
+        DAMAGED
+    }
+
+    /** The answers by broker. They count for {@link #GRACE_MS}. */
+    private record Survey(long askedMs, Map<Integer, Answer> answers) {
+        Answer of(int broker) {
+            return answers.getOrDefault(broker, Answer.NONE);
+        }
+    }
 
     DamagedReplicas(int brokerId, PartitionLogs logs, ReplicaFetchers fetchers, LongSupplier nowMs) {
         this.brokerId = brokerId;
         this.logs = logs;
         this.fetchers = fetchers;
         this.nowMs = nowMs;
+    }
+
+    /** Call before the first role. */
+    void setOthers(Others replicas) {
+        others = replicas;
     }
 
     /**
@@ -52,18 +84,59 @@ final class DamagedReplicas {
         if (!repair.hasGaps()) {
             return log;
         }
-        if (!role.isr().contains(brokerId)) {
-            return replace(hosted, topicId, role, log);
-        }
-        if (role.isr().size() > 1) {
-            aloneSinceMs.remove(repair);
-            throw refusal("Its log lacks segments, so it leaves the ISR and is copied anew.");
-        }
         long now = nowMs.getAsLong();
-        if (role.replicas().size() == 1 || now - aloneSinceMs.computeIfAbsent(repair, key -> now) >= GRACE_MS) {
-            repair.skipMissingStart();
+        Survey known = surveys.get(repair);
+        if (known == null || now - known.askedMs() >= GRACE_MS) {
+            known = new Survey(now, Map.of());
         }
+        boolean leads = role.leaderId() == brokerId;
+        List<Answer> inSync =
+                role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
+        if (!role.isr().contains(brokerId)) {
+            if (known.of(role.leaderId()) == Answer.WHOLE) {
+                return replace(hosted, topicId, role, log);
+            }
+        } else if (inSync.contains(Answer.WHOLE) || (leads && inSync.contains(Answer.STARTS_EARLIER))) {
+            aloneSinceMs.remove(repair);
+            throw refusal("Its log lacks segments that another replica has, so it leaves the ISR.");
+        }
+        if (leads) {
+            long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
+            if (role.replicas().size() == 1 || (waitedMs >= GRACE_MS && !inSync.contains(Answer.NONE))) {
+                repair.skipMissingStart();
+            }
+        } else {
+            aloneSinceMs.remove(repair);
+        }
+        survey(tp, role, repair, known);
         return log;
+    }
+
+    /** Asks the other replicas. An answer that is news lets the role come again soon. */
+    private void survey(TopicPartition tp, LeaderAndIsrState role, LogRepair repair, Survey known) {
+        Survey next = new Survey(nowMs.getAsLong(), new ConcurrentHashMap<>());
+        surveys.put(repair, next);
+        for (int broker : role.replicas()) {
+            if (broker != brokerId) {
+                var unused = ask(broker, tp, repair.lastOffsetOfMissingStart()).thenAccept(answer -> {
+                    next.answers().put(broker, answer);
+                    boolean matters = answer != Answer.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
+                    if (matters && answer != known.of(broker)) {
+                        repair.askForRole();
+                    }
+                });
+            }
+        }
+    }
+
+    private CompletableFuture<Answer> ask(int broker, TopicPartition tp, long missingOffset) {
+        return others.isWhole(broker, tp).thenCompose(whole -> {
+            if (whole || missingOffset < 0) {
+                return CompletableFuture.completedFuture(whole ? Answer.WHOLE : Answer.DAMAGED);
+            }
+            return others.hasOffset(broker, tp, missingOffset)
+                    .thenApply(has -> has ? Answer.STARTS_EARLIER : Answer.DAMAGED);
+        });
     }
 
     private PartitionLog replace(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog damaged) {

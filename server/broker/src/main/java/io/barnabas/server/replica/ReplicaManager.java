@@ -59,6 +59,7 @@ public final class ReplicaManager {
     private final BrokerTraffic traffic;
     private final WaitCounter.All waits;
     private final RefusedFirstBatches refusedFirstBatches;
+    private final DamagedReplicas damaged;
     private final long lagTimeMaxMs;
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
     private final List<Consumer<String>> topicDeletionListeners = new CopyOnWriteArrayList<>();
@@ -109,6 +110,7 @@ public final class ReplicaManager {
                 partitions, metadataCache, config.rackAwareReads(), peers.leaderQuota(), time::nanoseconds, traffic);
         this.waitingRoles = new WaitingRoles(config.brokerId());
         this.awaitedFollowers = new AwaitedFollowers(time::nanoseconds);
+        this.damaged = new DamagedReplicas(config.brokerId(), logs, peers.fetchers(), nowMs);
         this.leaderAndIsrApplier = new LeaderAndIsrApplier(
                 config.brokerId(),
                 partitions,
@@ -116,7 +118,7 @@ public final class ReplicaManager {
                 waitingRoles,
                 peers.fetchers(),
                 awaitedFollowers,
-                new DamagedReplicas(config.brokerId(), logs, peers.fetchers(), nowMs),
+                damaged,
                 tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, waitingRoles, peers.fetchers());
     }
@@ -169,6 +171,11 @@ public final class ReplicaManager {
      */
     public synchronized Errors onLogSettled(TopicPartition tp) {
         return leaderAndIsrApplier.onLogSettled(tp);
+    }
+
+    /** Sets whom a replica asks whose log lacks segments. Call before the first role. */
+    public void setOtherReplicas(OtherReplicas others) {
+        damaged.setOthers(others);
     }
 
     /** @param restored tells whether ZooKeeper was restored from a backup since this broker's last run */

@@ -86,8 +86,8 @@ final class LogReader {
             // A consumer that gets a start which is about to move would be out of range, and may jump to the end.
             log.gaps().throwIfAnyBetween(start, start + 1);
             LogSegment first = log.segments().floor(start);
-            if (first != null && Files.notExists(first.logFile())) {
-                throw new NoSuchFileException(first.logFile().toString());
+            if (first != null) {
+                throwIfMissing(first);
             }
             return new TimestampAndOffset(
                     -1L, start, epochs.epochForOffset(start).orElse(-1));
@@ -99,6 +99,13 @@ final class LogReader {
         if (timestamp == OffsetQuery.LATEST_TIERED) {
             return TimestampAndOffset.NOT_FOUND;
         }
+        if (timestamp == OffsetQuery.MAX_TIMESTAMP) {
+            // It may be in any segment. A damaged replica relies on this to find a whole one.
+            log.gaps().throwIfAnyBetween(start, Long.MAX_VALUE);
+            for (LogSegment segment : log.segments().all()) {
+                throwIfMissing(segment);
+            }
+        }
         TimestampAndOffset found =
                 timestamp == OffsetQuery.MAX_TIMESTAMP ? findMaxTimestamp(start) : findByTimestamp(timestamp, start);
         if (found != null && found.offset() > start) {
@@ -106,6 +113,12 @@ final class LogReader {
             log.gaps().throwIfAnyBetween(found.offset() - 1, found.offset());
         }
         return found == null ? TimestampAndOffset.NOT_FOUND : found;
+    }
+
+    private static void throwIfMissing(LogSegment segment) throws NoSuchFileException {
+        if (Files.notExists(segment.logFile())) {
+            throw new NoSuchFileException(segment.logFile().toString());
+        }
     }
 
     /** See {@link UnifiedLog#boundariesBefore}. */

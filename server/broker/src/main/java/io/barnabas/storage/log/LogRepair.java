@@ -66,12 +66,23 @@ public final class LogRepair {
         return !local.gaps().isEmpty();
     }
 
+    /** The offset before the first segment, if {@link #skipMissingStart} would pass it; otherwise -1. */
+    public long lastOffsetOfMissingStart() {
+        long first = local.segments().first().baseOffset();
+        return first > log.logStartOffset() && !log.isInternal() ? first - 1 : -1;
+    }
+
+    /** Has the controller send the role again within a second, and then after growing pauses. */
+    public void askForRole() {
+        log.logDir().onGap();
+    }
+
     /** Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records. */
     public void skipMissingStart() {
         log.lock.lock();
         try {
-            long first = local.segments().first().baseOffset();
-            if (first > log.logStartOffset() && !log.isInternal()) {
+            long first = lastOffsetOfMissingStart() + 1;
+            if (first > 0) {
                 LOG.warn(
                         "{} No in-sync replica has the offsets {} to {}. The log starts at {} from now on",
                         local.logIdent(),

@@ -23,13 +23,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The roles of broker 0, whose log has lost the first of its three records. */
-class DamagedReplicasTest {
+class DamagedReplicasTest implements DamagedReplicas.Others {
     private static final TopicPartition TP = new TopicPartition("orders", 0);
 
     @TempDir
@@ -38,6 +39,18 @@ class DamagedReplicasTest {
     private LogManager manager;
     private DamagedReplicas damaged;
     private long nowMs;
+    private boolean otherIsWhole = true;
+    private boolean otherHasStart;
+
+    @Override
+    public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
+        return CompletableFuture.completedFuture(otherIsWhole);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset) {
+        return CompletableFuture.completedFuture(otherHasStart);
+    }
 
     @BeforeEach
     void setUp() throws IOException {
@@ -63,6 +76,7 @@ class DamagedReplicasTest {
         manager.startup(topic -> Map.of());
         PartitionLogs logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         damaged = new DamagedReplicas(0, logs, new FakePeers(), () -> nowMs);
+        damaged.setOthers(this);
     }
 
     private static void appendThree(PartitionLog log) {
@@ -88,6 +102,7 @@ class DamagedReplicasTest {
         // Given
         int[] requests = {0};
         manager.setRoomListener(() -> requests[0]++);
+        tell(0, 0, 1);
 
         // When
         assertThrows(ApiException.class, () -> tell(0, 0, 1));
@@ -103,6 +118,9 @@ class DamagedReplicasTest {
 
     @Test
     void shouldBeCopiedAnewAndNotLeadBeforeThatIsDone() throws IOException {
+        // Given the leader's answer
+        tell(1, 1);
+
         // When
         assertEquals(0, tell(1, 1).logEndOffset());
         manager.close();
@@ -114,6 +132,42 @@ class DamagedReplicasTest {
         PartitionLog copy = tell(1, 1);
         appendThree(copy);
         assertSame(copy, tell(0, 0));
+    }
+
+    @Test
+    void shouldFollowWithItsGapIfTheLeaderIsDamagedToo() {
+        // Given
+        otherIsWhole = false;
+        tell(1, 1);
+
+        // When / Then: outside the ISR, and in it
+        assertEquals(3, tell(1, 1).logEndOffset());
+        assertEquals(3, tell(1, 0, 1).logEndOffset());
+        assertEquals(List.of(), manager.upkeep().strays());
+    }
+
+    @Test
+    void shouldMoveTheLogStartBesideAReplicaThatLacksItToo() {
+        // Given
+        otherIsWhole = false;
+        tell(0, 0, 1);
+        nowMs += DamagedReplicas.GRACE_MS;
+
+        // When / Then: the old answer does not count
+        assertEquals(0, tell(0, 0, 1).logStartOffset());
+        assertEquals(1, tell(0, 0, 1).logStartOffset());
+    }
+
+    @Test
+    void shouldLeaveTheLeadToADamagedReplicaThatHasTheStart() {
+        // Given
+        otherIsWhole = false;
+        otherHasStart = true;
+        tell(0, 0, 1);
+
+        // When / Then
+        assertThrows(ApiException.class, () -> tell(0, 0, 1));
+        assertEquals(3, tell(1, 0, 1).logEndOffset());
     }
 
     @Test

@@ -142,6 +142,17 @@ class MissingFilesTest {
     }
 
     @Test
+    void shouldNotNameTheLargestTimestampOfALogWithAGap() throws IOException {
+        // Given
+        remove(1, ".log");
+
+        // When / Then: before the repair, and after it
+        assertThrows(ApiException.class, log::maxTimestamp);
+        fixture.scheduler.runAll();
+        assertThrows(ApiException.class, log::maxTimestamp);
+    }
+
+    @Test
     void shouldDeleteASegmentThatIsMissing() throws IOException {
         // Given
         remove(0, ".log", ".index", ".timeindex");
