@@ -59,6 +59,23 @@ final class LogGaps {
         }
     }
 
+    /** Where a truncation to the offset must end the log. Records that are appended inside a gap would count as missing. */
+    long truncationPoint(long offset) {
+        long point = offset;
+        while (isAnyBetween(point - 1, point)) {
+            point = starts.lower(point);
+        }
+        return point;
+    }
+
+    /** Forgets the gaps that a truncation has removed. */
+    void removeFrom(Path directory, long offset) throws IOException {
+        while (!starts.isEmpty() && starts.last() >= offset) {
+            PlatformFiles.deleteIfExists(LogFileNames.file(directory, starts.last(), LogFileNames.MISSING));
+            starts.pollLast();
+        }
+    }
+
     /** Whether an offset from {@code from} up to, not including, {@code to} is missing. */
     boolean isAnyBetween(long from, long to) {
         Long start = starts.lower(to);

@@ -90,7 +90,8 @@ final class LogTruncation {
     }
 
     /** @param tail takes the whole segments; null if they are deleted */
-    private void truncateTo(long targetOffset, StrayTail tail) {
+    private void truncateTo(long offset, StrayTail tail) {
+        long targetOffset = local.gaps().truncationPoint(offset);
         log.lock.lock();
         try {
             if (targetOffset < 0) {
@@ -111,6 +112,7 @@ final class LogTruncation {
             }
             removeSegmentsAbove(targetOffset, tail);
             local.truncateTo(targetOffset);
+            local.gaps().removeFrom(local.directory(), targetOffset);
             log.epochs.truncateFromEnd(targetOffset);
             if (log.logStartOffset() > targetOffset) {
                 log.offsets.moveLogStartOffset(targetOffset);
@@ -191,6 +193,7 @@ final class LogTruncation {
     private void restartAt(long newOffset) throws IOException {
         List<LogSegment> gone = local.truncateFullyAndStartAt(newOffset);
         deleter.delete(gone);
+        local.gaps().removeFrom(local.directory(), 0);
         log.epochs.clearAndFlush();
         local.onRestarted(newOffset);
         log.producers.snapshots().truncateFullyAndStartAt(log.producers.manager(), newOffset);

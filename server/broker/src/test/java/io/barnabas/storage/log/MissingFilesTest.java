@@ -152,6 +152,28 @@ class MissingFilesTest {
         assertThrows(ApiException.class, log::maxTimestamp);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 9})
+    void shouldForgetAGapThatIsTruncated(long offset) throws IOException {
+        // Given a gap from 1 to 2
+        remove(1, ".log");
+        remove(2, ".log");
+        restart();
+
+        // When
+        if (offset < log.logEndOffset()) {
+            log.truncateTo(offset);
+        } else {
+            log.truncateFullyAndStartAt(offset);
+        }
+
+        // Then
+        assertFalse(log.repair().hasGaps());
+        assertEquals(offset == 2 ? 1 : offset, log.logEndOffset());
+        restart();
+        assertFalse(log.repair().hasGaps());
+    }
+
     @Test
     void shouldDeleteASegmentThatIsMissing() throws IOException {
         // Given
