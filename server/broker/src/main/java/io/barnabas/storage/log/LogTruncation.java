@@ -53,7 +53,9 @@ final class LogTruncation {
     void setAsideFrom(long offset, Optional<Uuid> topicId) {
         log.lock.lock();
         try {
-            long from = Math.max(offset, log.logStartOffset());
+            // The oldest segments may be missing.
+            long start = Math.max(log.logStartOffset(), local.segments().first().baseOffset());
+            long from = Math.max(offset, start);
             long end = log.logEndOffset();
             long highWatermark = log.highWatermark();
             if (from >= Math.min(end, Math.max(highWatermark, doubtedEnd.get()))) {
@@ -65,6 +67,8 @@ final class LogTruncation {
             boolean done = log.logDir().strays().tryChange(tail.directory(), () -> {
                 tail.create();
                 truncateTo(from, tail);
+                // This only removes the gap at the start, if there is one.
+                truncateTo(Math.max(offset, log.logStartOffset()), null);
             });
             if (!done) {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, tail.directory() + " is being rewritten");

@@ -362,6 +362,9 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public void setAsideFrom(long offset) {
+        if (offset < logEndOffset()) {
+            repair.check();
+        }
         truncation.setAsideFrom(offset, topicId());
     }
 

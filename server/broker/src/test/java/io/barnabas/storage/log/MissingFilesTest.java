@@ -174,6 +174,22 @@ class MissingFilesTest {
         assertFalse(log.repair().hasGaps());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void shouldSetATailAsideThatLacksASegment(long missing) throws IOException {
+        // Given
+        remove(missing, ".log");
+        log.doubtTail();
+
+        // When
+        log.setAsideFrom(0);
+
+        // Then
+        assertFalse(log.logDir().isOffline());
+        List<String> saved = LogFileNames.list(manager.upkeep().strays().get(0).path());
+        assertEquals(3, saved.stream().filter(name -> name.endsWith(".log")).count());
+    }
+
     @Test
     void shouldDeleteASegmentThatIsMissing() throws IOException {
         // Given
