@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs an open log whose files another program has removed. Its directory, key, topic id, indexes and active segment are written
+ * Repairs an open log whose files another program has removed. Its directory, key, topic id, indexes and open segments are written
  * again. Other segments become {@link LogGaps gaps}, and the log is damaged until its start has passed them. Thread-safe.
  */
 public final class LogRepair {
@@ -126,13 +126,17 @@ public final class LogRepair {
     }
 
     /** Looks for missing files. It takes the log's lock only if there are some. */
-    void check() {
+    synchronized void check() {
         try {
             if (incompleteBelow >= 0 && log.highWatermark() >= incompleteBelow) {
                 PlatformFiles.deleteIfExists(file(incompleteBelow, LogFileNames.INCOMPLETE));
                 incompleteBelow = -1;
             }
-            if (!isWhole(names()) && repair()) {
+            if (isWhole(names())) {
+                return;
+            }
+            restoreRolledSegments();
+            if (repair()) {
                 // Otherwise the recovery after a crash could end the log at the gap.
                 flush.flush(log.logEndOffset());
             }
@@ -179,6 +183,33 @@ public final class LogRepair {
         return lacks(names, segment.txnIndex().file()) && segment.txnIndex().entries() > 0;
     }
 
+    /** Copies without the lock, because appends need it. A segment for which there is no room becomes a gap. */
+    private void restoreRolledSegments() throws IOException {
+        log.lock.lock();
+        try {
+            if (log.isClosed() || log.logDir().isOffline()) {
+                return;
+            }
+            restoreDirectory(names());
+        } finally {
+            log.lock.unlock();
+        }
+        for (LogSegment segment : local.segments().all()) {
+            if (segment != local.segments().last()
+                    && segment.isOpen()
+                    && Files.notExists(segment.logFile())
+                    && !log.logDir().space().isFull()) {
+                onRestore(segment.logFile());
+                try {
+                    segment.restore(log.lock, replacements::abort);
+                    PlatformFiles.flushDirectory(local.directory());
+                } catch (IOException e) {
+                    LOG.warn("{} Could not write {} again: {}", local.logIdent(), segment.logFile(), e.toString());
+                }
+            }
+        }
+    }
+
     /** Returns false if the files were only being renamed, or the log is out of use. */
     private boolean repair() throws IOException {
         log.lock.lock();
@@ -222,7 +253,7 @@ public final class LogRepair {
             }
             if (lacks(names, segment.logFile())) {
                 onRestore(segment.logFile());
-                segment.restore();
+                segment.restore(log.lock, () -> {});
             }
             if (lacksIndex(names, segment)) {
                 LOG.warn("{} An index of {} is missing. It is built again", local.logIdent(), segment.logFile());

@@ -57,6 +57,8 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         start();
         UnifiedLog log = manager.getOrCreateLog(TP, Optional.empty());
         appendThree(log);
+        manager.close();
+        start();
         Files.delete(log.logSegments().get(0).logFile());
         manager.close();
         start();

@@ -191,6 +191,20 @@ class MissingFilesTest {
     }
 
     @Test
+    void shouldWriteARolledSegmentAgainThatIsStillOpen() throws IOException {
+        // Given
+        log.read(1, 1, FetchIsolation.LOG_END, true);
+        remove(1, ".log", ".index", ".timeindex");
+
+        // When
+        restart();
+
+        // Then
+        assertFalse(log.repair().hasGaps());
+        assertEquals(List.of(0L, 1L, 2L, 3L), LogFixture.offsets(log, 0));
+    }
+
+    @Test
     void shouldDeleteASegmentThatIsMissing() throws IOException {
         // Given
         remove(0, ".log", ".index", ".timeindex");

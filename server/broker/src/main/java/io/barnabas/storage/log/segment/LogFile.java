@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 
 /**
  * The {@code .log} file of a segment, and its valid size.
@@ -32,6 +33,7 @@ final class LogFile {
     private volatile SegmentKey key;
 
     private volatile int size;
+    private volatile int truncations;
     private volatile boolean closed;
 
     private LogFile(Path path, int size) {
@@ -189,6 +191,8 @@ final class LogFile {
 
     /** Drops everything from {@code newSize} on, on disk too. */
     void truncate(int newSize) throws IOException {
+        int before = truncations;
+        truncations = before + 1;
         channel().truncate(newSize);
         size = newSize;
     }
@@ -224,14 +228,21 @@ final class LogFile {
         path = newPath;
     }
 
-    /** Writes a removed file again from its open channel. Slices that readers have are not readable any more. */
-    synchronized void restore() throws IOException {
+    boolean isOpen() {
+        return channel != null && !closed;
+    }
+
+    /** See {@link LogSegment#restore}. */
+    void restore(Lock logLock, Runnable beforeSwitch) throws IOException {
         if (channel == null && size == 0) {
             use(create(path, 0).file, null);
             return;
         }
+        int truncationsBefore = truncations;
+        int sizeBefore = size;
+        Path target = path;
         FileChannel removed = open();
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
         FileChannel copy = create(temporary, 0).file;
         try {
             ByteBuffer piece = ByteBuffer.allocate(64 * 1024);
@@ -242,14 +253,23 @@ final class LogFile {
                 }
             }
             copy.force(true);
-            PlatformFiles.rename(temporary, path);
-        } catch (IOException e) {
-            copy.close();
-            Files.deleteIfExists(temporary);
-            throw e;
+            logLock.lock();
+            try {
+                if (!closed && path.equals(target) && size == sizeBefore && truncations == truncationsBefore) {
+                    beforeSwitch.run();
+                    PlatformFiles.rename(temporary, target);
+                    use(copy, key);
+                    removed.close();
+                }
+            } finally {
+                logLock.unlock();
+            }
+        } finally {
+            if (file != copy) {
+                copy.close();
+                Files.deleteIfExists(temporary);
+            }
         }
-        use(copy, key);
-        removed.close();
     }
 
     void updatePath(Path newPath) {

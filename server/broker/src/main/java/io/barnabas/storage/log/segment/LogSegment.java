@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.locks.Lock;
 
 /**
  * A segment of a log: the batches from its base offset on in {@code .log}, and its index files.
@@ -454,9 +455,19 @@ public final class LogSegment {
         log.closeUntilUse();
     }
 
-    /** Writes the {@code .log} again after another program has removed it. It must be open or empty. */
-    public void restore() throws IOException {
-        log.restore();
+    /** Whether the {@code .log} is open, and so keeps its records if it is removed. */
+    public boolean isOpen() {
+        return log.isOpen();
+    }
+
+    /**
+     * Writes the {@code .log} again after another program has removed it. It must be open or empty. Nothing changes if the segment does
+     * during the copy. Slices that readers have are not readable any more.
+     *
+     * @param logLock is taken only to switch to the copy
+     */
+    public void restore(Lock logLock, Runnable beforeSwitch) throws IOException {
+        log.restore(logLock, beforeSwitch);
     }
 
     /** Closes and unlinks all files. */
