@@ -62,7 +62,7 @@ final class LogGaps {
     /** Where a truncation to the offset must end the log. Records that are appended inside a gap would count as missing. */
     long truncationPoint(long offset) {
         long point = offset;
-        while (isAnyBetween(point - 1, point)) {
+        while (isAnyBetween(offset, offset + 1) && isAnyBetween(point - 1, point)) {
             point = starts.lower(point);
         }
         return point;
