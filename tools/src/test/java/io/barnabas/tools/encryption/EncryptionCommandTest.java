@@ -11,6 +11,7 @@ import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsRes
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
@@ -250,6 +251,16 @@ class EncryptionCommandTest {
         assertEquals(0, run("--rotate"));
 
         assertPrinted("Left: 1 replica...\nNo broker needs an older master key.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--disable --all, has the encrypted stray log /a", "--rotate, needs file:old for the stray log /a"})
+    void shouldNameAStrayLogThatKeepsItsKey(String words, String text) {
+        then(plain()).setStrayKeys(List.of(new StrayKey().setPath("/a").setMasterKey("file:old")));
+
+        assertEquals(2, run(words));
+
+        assertPrinted(text);
     }
 
     @Test

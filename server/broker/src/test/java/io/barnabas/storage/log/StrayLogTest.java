@@ -1,10 +1,17 @@
 package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.partition.FollowerLog;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.Partition;
+import io.barnabas.storage.log.epoch.EpochEndOffset;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +19,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +84,38 @@ class StrayLogTest {
         logs.log().setAsideFrom(1);
 
         // Then
+        assertEquals(List.of(1L, 2L), strayOffsets());
+    }
+
+    @Test
+    void shouldKeepWhatAFollowerTruncatesBelowItsHighWatermark() throws IOException {
+        // Given
+        logs.start().append(3, "a");
+        Partition partition = new Partition(RewrittenLogs.TP, 0, 1, () -> 0, broker -> true);
+        partition.makeFollower(new LeaderAndIsrState(1, 1, 1, 1, List.of(1), List.of(0, 1)), logs.log());
+
+        // When
+        new FollowerLog(partition, 1).truncateToEpochEnd(new EpochEndOffset(0, 1));
+
+        // Then
+        assertEquals(1, logs.log().logEndOffset());
+        assertEquals(List.of(1L, 2L), strayOffsets());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldTruncateNothingWhileThereIsNoRoomForTheCopy() throws IOException {
+        // Given a copy that goes to a full device, once
+        logs.start().append(3, "a");
+        Path stray = Files.createDirectory(new StrayTail(logs.log().state, logs.log().topicId(), 1).directory());
+        Files.createSymbolicLink(LogFileNames.file(stray, 1, ".log.cleaned"), Path.of("/dev/full"));
+
+        // When
+        assertThrows(DiskFullException.class, () -> logs.log().setAsideFrom(1));
+
+        // Then
+        assertEquals(3, logs.log().logEndOffset());
+        logs.log().setAsideFrom(1);
         assertEquals(List.of(1L, 2L), strayOffsets());
     }
 
