@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -29,9 +30,12 @@ import org.slf4j.LoggerFactory;
 final class BrokerProgress {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
 
+    /** Every broker sees every change, so without a pause each would cost ZooKeeper one write per broker. */
+    private static final long PAUSE_MS = 1_000;
+
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
-    private final ExecutorService disk;
+    private final ScheduledExecutorService disk;
     private final AtomicLong count = new AtomicLong();
     private final AtomicInteger unwritten = new AtomicInteger();
     private volatile int brokerId;
@@ -101,7 +105,7 @@ final class BrokerProgress {
         return restored;
     }
 
-    /** Counts a change. One write is open at a time, and the next one stands for all changes since. */
+    /** Counts a change. The first is written at once, and one write after the pause stands for all changes since. */
     void advance() {
         if (unwritten.getAndIncrement() == 0) {
             write();
@@ -119,10 +123,14 @@ final class BrokerProgress {
                     if (thrown != null) {
                         LOG.debug("Could not count a change. The next one makes up for it", Futures.cause(thrown));
                     }
-                    if (unwritten.addAndGet(-covered) > 0) {
-                        write();
-                    }
+                    disk.schedule(() -> afterPause(covered), PAUSE_MS, TimeUnit.MILLISECONDS);
                 });
+    }
+
+    private void afterPause(int covered) {
+        if (unwritten.addAndGet(-covered) > 0) {
+            write();
+        }
     }
 
     void close() {

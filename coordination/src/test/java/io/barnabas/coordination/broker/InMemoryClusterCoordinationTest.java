@@ -207,14 +207,14 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
         for (int id = 0; id < 2; id++) {
             Memory disk = disks.get(id);
             ClusterCoordination before = register(id, disk);
+            byte[] backup = Await.value(store.get(ProgressZNode.path(id))).data();
             before.recordProgress();
             Await.until("counted", () -> disk.progress > 0);
             before.close();
             ClusterCoordination restarted = register(id, disk);
             assertFalse(restarted.isRestored());
             restarted.close();
-            Await.value(store.multi(List.of(
-                    Write.setData(ProgressZNode.path(id), ProgressZNode.encode(0), MetadataStore.ANY_VERSION))));
+            Await.value(store.multi(List.of(Write.setData(ProgressZNode.path(id), backup, MetadataStore.ANY_VERSION))));
         }
 
         // When: a controller has acted on the first one's mark before the second one returns
@@ -226,6 +226,25 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
         assertTrue(first.isRestored() && late.isRestored());
         assertEquals(List.of(), Await.value(store.children("/barnabas/unclean_starts")));
         assertTrue(Await.value(late.producerIdAllocator(1).nextProducerId()) > 1_000_000_000_000L);
+    }
+
+    @Test
+    void shouldPauseBetweenTwoCountsAndStillCountTheLastChange() {
+        // Given
+        Memory disk = new Memory();
+        ClusterCoordination cluster = register(0, disk);
+        long startNs = System.nanoTime();
+        cluster.recordProgress();
+        Await.until("counted", () -> disk.progress > 0);
+        long first = disk.progress;
+
+        // When
+        cluster.recordProgress();
+        cluster.recordProgress();
+
+        // Then
+        Await.until("counted again", () -> disk.progress == first + 1);
+        assertTrue(System.nanoTime() - startNs >= 1_000_000_000L);
     }
 
     private ClusterCoordination register(int id, Memory disk) {
