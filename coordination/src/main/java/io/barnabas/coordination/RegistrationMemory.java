@@ -13,7 +13,7 @@ public interface RegistrationMemory {
     /** Best effort. If the write fails, the next restart only has to wait longer. */
     void remember(long brokerEpoch);
 
-    /** The number of changes of the cluster that the broker has counted; 0 if that is unknown. */
+    /** The counter of the changes of the cluster that the broker has seen; 0 if that is unknown. */
     long progress();
 
     /** Best effort. A number that is too low can only hide that ZooKeeper was restored. May block on the disk. */

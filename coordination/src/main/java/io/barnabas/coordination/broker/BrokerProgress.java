@@ -33,6 +33,12 @@ final class BrokerProgress {
     /** Every broker sees every change, so without a pause each would cost ZooKeeper one write per broker. */
     private static final long PAUSE_MS = 1_000;
 
+    /**
+     * Each counter begins at a random number. So a disk that is further ahead has another counter: it was copied from another
+     * broker, or the znode was deleted and made again.
+     */
+    private static final long MAX_LEAD = 1L << 32;
+
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
     private final ScheduledExecutorService disk;
@@ -59,11 +65,12 @@ final class BrokerProgress {
         return store.getAll(paths).thenApply(nodes -> {
             Optional<Node> own = nodes.get(0);
             long stored = own.flatMap(node -> Unreadable.skip(() -> ProgressZNode.decode(id, node.data())))
-                    .orElse(remembered);
-            count.set(Math.max(stored, remembered));
+                    .orElseGet(() -> environment.uuids().get().leastSignificantBits() >>> 2);
+            boolean diskIsAhead = own.isPresent() && remembered > stored && remembered - stored < MAX_LEAD;
+            count.set(diskIsAhead ? remembered : stored);
             List<Write> writes = new ArrayList<>(others);
             writes.add(put(paths.get(0), own, ProgressZNode.encode(count.get())));
-            if (stored >= remembered) {
+            if (!diskIsAhead) {
                 return writes;
             }
             restored = true;

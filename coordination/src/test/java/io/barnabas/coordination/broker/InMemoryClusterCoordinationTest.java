@@ -247,6 +247,22 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
         assertTrue(System.nanoTime() - startNs >= 1_000_000_000L);
     }
 
+    @Test
+    void shouldNotTakeTheCounterOfAnotherBrokersDiskForARestore() {
+        // Given: broker 0 has counted more than broker 1
+        Memory disk = new Memory();
+        register(1, new Memory()).close();
+        register(0, disk).recordProgress();
+        Await.until("counted", () -> disk.progress > 0);
+
+        // When: broker 1 gets a copy of its disk
+        ClusterCoordination cloned = register(1, disk);
+
+        // Then
+        assertFalse(cloned.isRestored());
+        assertEquals(List.of(), Await.value(connect().children("/barnabas/unclean_starts")));
+    }
+
     private ClusterCoordination register(int id, Memory disk) {
         ClusterCoordination cluster = join(connect(), disk);
         Await.value(cluster.registerBroker(broker(id), CLEAN));
