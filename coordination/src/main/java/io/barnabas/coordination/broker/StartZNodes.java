@@ -21,14 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The writes that publish a {@link BrokerStart}. They belong into the transaction of the registration. */
-final class StartZNodes {
+public final class StartZNodes {
     /** Folders to make sure of, parents first. */
-    static final List<String> FOLDERS = List.of(
-            "/barnabas",
-            BrokerProfileZNode.PARENT,
-            UncleanStartZNode.PARENT,
-            CleanStopZNode.PARENT,
-            ProgressZNode.PARENT);
+    public static final List<String> FOLDERS = List.of(
+            "/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT, ProgressZNode.PARENT);
 
     private StartZNodes() {}
 

@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.broker.StartZNodes;
 import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.ClusterView;
@@ -14,7 +15,6 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.znode.BalancerZNode;
-import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
@@ -26,7 +26,6 @@ import io.barnabas.coordination.znode.MigrationZNode;
 import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
-import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -58,7 +57,8 @@ public record ClusterSnapshot(
 
     private static final List<String> OUR_FOLDERS = Stream.of(
                     ConfigChangeZNode.OUR_FOLDERS,
-                    List.of(BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, EligibleReplicasZNode.PARENT),
+                    StartZNodes.FOLDERS,
+                    List.of(EligibleReplicasZNode.PARENT),
                     EligibleReplicasZNode.BUCKETS,
                     FailureDetectionZNode.FOLDERS,
                     StandbyZNode.FOLDERS,

@@ -118,6 +118,15 @@ class ZnodeAclsTest {
             assertEquals(clusterId, ClusterSnapshot.read(config).clusterId());
             assertEquals(before, acls("/preflight"));
 
+            for (String folder : List.of("/barnabas/clean_stops", "/barnabas/progress")) {
+                // When
+                other.create().withACL(Ids.READ_ACL_UNSAFE).forPath(folder);
+
+                // Then
+                assertThrows(CoordinationException.class, () -> ClusterSnapshot.read(config), folder);
+                other.delete().forPath(folder);
+            }
+
             // When
             other.setACL().withACL(Ids.READ_ACL_UNSAFE).forPath("/barnabas");
 
