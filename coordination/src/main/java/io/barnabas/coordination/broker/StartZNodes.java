@@ -64,6 +64,7 @@ public final class StartZNodes {
         Set<TopicPartition> intact = new HashSet<>();
         Set<TopicPartition> found = new HashSet<>();
         boolean anyOffline = false;
+        boolean lacksDisk = !suspect.isEmpty();
         for (BrokerStart.LogDir dir : start.logDirs()) {
             // The broker has run without this directory since: it is a backup, or a disk that was not mounted.
             boolean outdated = dir.brokerEpoch() >= 0 && dir.brokerEpoch() < lastEpoch;
@@ -72,7 +73,9 @@ public final class StartZNodes {
             }
             intact.addAll(outdated ? Set.of() : dir.intact());
             anyOffline |= dir.found() == null;
-            found.addAll(outdated || dir.found() == null ? Set.of() : dir.found());
+            Set<TopicPartition> current = outdated || dir.found() == null ? Set.of() : dir.found();
+            found.addAll(current);
+            lacksDisk |= current.isEmpty() && suspect.contains(dir.path());
         }
         List<Write> writes = new ArrayList<>();
         if (!suspect.isEmpty()) {
@@ -87,7 +90,7 @@ public final class StartZNodes {
             found.removeAll(intact);
             writes.add(Write.createSequential(
                     UncleanStartZNode.createPath(brokerId),
-                    UncleanStartZNode.encode(suspect, lastMinIsr, intact, anyOffline ? null : found)));
+                    UncleanStartZNode.encode(suspect, lastMinIsr, intact, anyOffline ? null : found, lacksDisk)));
         }
         return writes;
     }

@@ -41,19 +41,28 @@ public final class UncleanStartZNode {
         return matcher.matches() ? OptionalInt.of(Integer.parseInt(matcher.group(1))) : OptionalInt.empty();
     }
 
-    /** @param logDirs the directories that may have lost records, for operators */
+    /**
+     * @param logDirs the directories that may have lost records, for operators
+     * @param lacksDisk whether a directory is empty, outdated or removed. If the logs are too many to list, this decides
+     *     whether none of them counts as found, or all
+     */
     public static byte[] encode(
-            List<String> logDirs, int lastMinIsr, Set<TopicPartition> intact, @Nullable Set<TopicPartition> found) {
+            List<String> logDirs,
+            int lastMinIsr,
+            Set<TopicPartition> intact,
+            @Nullable Set<TopicPartition> found,
+            boolean lacksDisk) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("version", 1);
         json.put("log_dirs", logDirs);
         json.put("last_min_insync_replicas", lastMinIsr);
         json.put("intact", Fields.byTopic(intact));
         json.put("found", Fields.byTopic(found == null ? Set.of() : found));
-        json.put("offline_dir", found == null);
+        json.put("all_found", found == null);
         if (Json.bytes(json).length > MAX_BYTES) {
             json.put("intact", Map.of());
             json.put("found", Map.of());
+            json.put("all_found", found == null || !lacksDisk);
         }
         return Json.bytes(json);
     }
@@ -67,6 +76,6 @@ public final class UncleanStartZNode {
                 czxid,
                 fields.integer("last_min_insync_replicas"),
                 fields.partitions("intact"),
-                fields.has("offline_dir") && fields.flag("offline_dir") ? null : fields.partitions("found"));
+                fields.has("all_found") && fields.flag("all_found") ? null : fields.partitions("found"));
     }
 }

@@ -58,6 +58,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -540,14 +541,34 @@ abstract class ControllerContract {
         join(2, new BrokerStart(2, List.of(empty, offline), List.of()));
 
         // Then
-        assertEquals(
-                List.of(false, true, false),
-                Await.value(store.children(UncleanStartZNode.PARENT)).stream()
-                        .sorted()
-                        .map(name -> Await.value(store.get(UncleanStartZNode.path(name))))
-                        .map(node ->
-                                UncleanStartZNode.decode("", 0, 0, node.data()).lacksLog(T0))
-                        .toList());
+        assertEquals(List.of(false, true, false), lackT0(store));
+    }
+
+    @Test
+    void shouldCountTheLogsOfABrokerThatHasTooManyToListUnlessADiskIsEmpty() {
+        // Given
+        MetadataStore store = connect();
+        Set<TopicPartition> logs = new HashSet<>(Set.of(T0));
+        for (int i = 0; i < 1_200; i++) {
+            logs.add(new TopicPartition("t".repeat(240) + i, 0));
+        }
+        var large = new BrokerStart.LogDir("/a", true, -1, Set.of(), logs);
+        var empty = new BrokerStart.LogDir("/b", true, -1, Set.of(), Set.of());
+
+        // When
+        join(0, new BrokerStart(2, List.of(large), List.of()));
+        join(1, new BrokerStart(2, List.of(large, empty), List.of()));
+
+        // Then
+        assertEquals(List.of(false, true), lackT0(store));
+    }
+
+    private static List<Boolean> lackT0(MetadataStore store) {
+        return Await.value(store.children(UncleanStartZNode.PARENT)).stream()
+                .sorted()
+                .map(name -> Await.value(store.get(UncleanStartZNode.path(name))))
+                .map(node -> UncleanStartZNode.decode("", 0, 0, node.data()).lacksLog(T0))
+                .toList();
     }
 
     @Test
@@ -604,7 +625,7 @@ abstract class ControllerContract {
 
     private static String mark(String dir, int lastMinIsr, String intact, String found) {
         return "{\"version\":1,\"log_dirs\":[\"" + dir + "\"],\"last_min_insync_replicas\":" + lastMinIsr
-                + ",\"intact\":{" + intact + "},\"found\":{" + found + "},\"offline_dir\":false}";
+                + ",\"intact\":{" + intact + "},\"found\":{" + found + "},\"all_found\":false}";
     }
 
     @Test
