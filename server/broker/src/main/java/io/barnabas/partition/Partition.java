@@ -52,6 +52,9 @@ public final class Partition {
     /** Where the log ended when this process first gave it a role; -1 before. */
     private long firstEndOffset = -1;
 
+    /** The leader epoch of that role. Batches of earlier epochs were written before, also if they are fetched later. */
+    private int firstLeaderEpoch;
+
     /** Whether the log has grown under a ZooKeeper that nobody knew to be restored, until there is a leader again. */
     private volatile boolean forked;
 
@@ -167,9 +170,11 @@ public final class Partition {
         log = newLog;
         if (firstEndOffset < 0) {
             firstEndOffset = newLog.logEndOffset();
+            firstLeaderEpoch = next.leaderEpoch();
         }
         boolean grownBeforeJump = RestoredEpochs.isJump(state.leaderEpoch(), next.leaderEpoch())
-                && newLog.logEndOffset() != firstEndOffset;
+                && newLog.logEndOffset() != firstEndOffset
+                && newLog.epochForOffset(newLog.logEndOffset() - 1) >= firstLeaderEpoch;
         forked = next.leaderId() < 0 && (forked || grownBeforeJump);
     }
 

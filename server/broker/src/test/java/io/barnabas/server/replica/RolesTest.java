@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.RestoredEpochs;
+import io.barnabas.partition.Batches;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +98,22 @@ class RolesTest {
                 RestoredEpochs.FORKED,
                 broker.manager.partition("orders", 0).logEnd(epoch).epoch());
         assertEquals(-1, broker.manager.partition("orders", 1).logEnd(epoch).epoch());
+    }
+
+    @Test
+    void shouldReportNoForkForAFollowerThatHasOnlyCaughtUpWithOlderRecords() {
+        // Given: it has fetched a batch that was written before it started
+        tell(1, 5, List.of(0, 1), 0);
+        MemoryRecords old = Batches.of("value");
+        old.batches().forEach(batch -> batch.setPartitionLeaderEpoch(4));
+        broker.log(0).appendAsFollower(old);
+        int epoch = RestoredEpochs.ofComparison(5);
+
+        // When
+        tell(-1, epoch, List.of(0, 1), 0);
+
+        // Then: it must not win against the logs that went on after the backup
+        assertEquals(4, broker.manager.partition("orders", 0).logEnd(epoch).epoch());
     }
 
     private Errors tell(int leader, int leaderEpoch, List<Integer> isr, int partition) {
