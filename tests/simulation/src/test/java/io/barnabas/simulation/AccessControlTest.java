@@ -44,6 +44,8 @@ class AccessControlTest {
     private static final long MOMENT_MS = 2_000;
     /** Most changes reach all brokers within this time. */
     private static final int SPREAD_MS = 5;
+    /** A message that was sent before a cut still arrives, at the latest after this time. */
+    private static final int IN_FLIGHT_MS = 50;
 
     private static final String NOT_FOLLOWED = "the broker that was away does not follow the ACLs";
     private static final AclBinding MAY_WRITE = new AclBinding(
@@ -142,7 +144,7 @@ class AccessControlTest {
             cluster.run(random.nextInt(SPREAD_MS + 1));
             cluster.network().cut(away, SimZooKeeper.NODE);
             cluster.network().cut(SimZooKeeper.NODE, away);
-            cluster.run(SPREAD_MS);
+            cluster.run(IN_FLIGHT_MS);
             boolean known = mayWrite(cutOff);
             // Sometimes longer than a session.
             cluster.run(random.nextInt(2 * SimZooKeeper.SESSION_TIMEOUT_MS));
