@@ -448,6 +448,7 @@ abstract class ControllerContract {
     @Test
     void shouldRegisterAndElectThoughAMarkHasAForeignChild() {
         // Given
+        finding = BrokerProbe.Finding.ANSWERS;
         MetadataStore store = connect();
         joinUnclean(0).close();
         Supplier<List<String>> marks = () -> Await.value(store.children(UncleanStartZNode.PARENT));

@@ -53,7 +53,10 @@ class LogWithoutDescriptorsTest {
     }
 
     @Test
-    void shouldNotContinueWithAHalfTruncatedLog() {
+    void shouldNotContinueWithAHalfTruncatedLog() throws IOException {
+        // A truncation would build a missing index again. A directory cannot be opened either.
+        Files.createDirectory(index);
+
         assertThrows(ApiException.class, () -> log.truncateTo(1));
 
         assertTrue(fixture.dir.isOffline());
