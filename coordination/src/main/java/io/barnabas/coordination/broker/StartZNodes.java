@@ -24,7 +24,11 @@ import java.util.concurrent.CompletableFuture;
 public final class StartZNodes {
     /** Folders to make sure of, parents first. */
     public static final List<String> FOLDERS = List.of(
-            "/barnabas", BrokerProfileZNode.PARENT, UncleanStartZNode.PARENT, CleanStopZNode.PARENT, ProgressZNode.PARENT);
+            "/barnabas",
+            BrokerProfileZNode.PARENT,
+            UncleanStartZNode.PARENT,
+            CleanStopZNode.PARENT,
+            ProgressZNode.PARENT);
 
     private StartZNodes() {}
 

@@ -88,7 +88,7 @@ final class LogEndQueries {
                 overdue.add(partition);
             }
         });
-        if (deadlines.containsValue(deadline)) {
+        if (deadlines.values().stream().anyMatch(started -> started == deadline)) {
             term.executeLater(() -> deadline.complete(null), candidateWaitMs);
         }
         return overdue;

@@ -107,7 +107,8 @@ class StrayLogTest {
     void shouldTruncateNothingWhileThereIsNoRoomForTheCopy() throws IOException {
         // Given a copy that goes to a full device, once
         logs.start().append(3, "a");
-        Path stray = Files.createDirectory(new StrayTail(logs.log().state, logs.log().topicId(), 1).directory());
+        Path stray =
+                Files.createDirectory(new StrayTail(logs.log().state, logs.log().topicId(), 1).directory());
         Files.createSymbolicLink(LogFileNames.file(stray, 1, ".log.cleaned"), Path.of("/dev/full"));
 
         // When
