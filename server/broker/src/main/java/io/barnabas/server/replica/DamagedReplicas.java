@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -29,6 +30,10 @@ final class DamagedReplicas {
     private final LongSupplier nowMs;
     private final Map<LogRepair, Long> aloneSinceMs = new WeakHashMap<>();
     private final Map<LogRepair, Survey> surveys = new WeakHashMap<>();
+
+    /** The ends of logs that were set aside, until the new log has its mark. A full disk can delay that. */
+    private final Map<Replica, Long> unmarked = new HashMap<>();
+
     private volatile Others others;
 
     /** Asks the replica on another broker. The futures fail without an answer. */
@@ -37,6 +42,8 @@ final class DamagedReplicas {
 
         CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset);
     }
+
+    private record Replica(Uuid topicId, TopicPartition partition) {}
 
     private enum Answer {
         NONE,
@@ -73,6 +80,9 @@ final class DamagedReplicas {
     PartitionLog logFor(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log) {
         TopicPartition tp = hosted.partition().topicPartition();
         LogRepair repair = logs.repair(tp).orElse(null);
+        if (repair != null) {
+            markIfReplaced(tp, topicId, repair);
+        }
         if (repair == null
                 || role.leaderId() < 0
                 || hosted.partition().state().isNewerThan(role.leaderEpoch(), role.partitionEpoch())) {
@@ -147,10 +157,18 @@ final class DamagedReplicas {
             hosted.tellRole();
         });
         logs.setAside(tp, "It lacks segments, and is copied anew from broker " + role.leaderId() + ".");
+        unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
         PartitionLog empty = logs.getOrCreate(tp, topicId, true);
-        // The controller may count this replica as eligible, or be adding it to the ISR, because of the old log.
-        logs.repair(tp).ifPresent(repair -> repair.markIncomplete(damaged.logEndOffset()));
+        logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
         return empty;
+    }
+
+    /** The controller may count this replica as eligible, or be adding it to the ISR, because of the old log. */
+    private void markIfReplaced(TopicPartition tp, Uuid topicId, LogRepair repair) {
+        unmarked.computeIfPresent(new Replica(topicId, tp), (key, oldEnd) -> {
+            repair.markIncomplete(oldEnd);
+            return null;
+        });
     }
 
     private static ApiException refusal(String reason) {

@@ -126,6 +126,7 @@ final class UnifiedLogMove implements LogMove {
         future.updateConfig(present.config());
         future.updateHighWatermark(present.highWatermark());
         future.maybeIncrementLogStartOffset(present.logStartOffset());
+        present.repair().passMarkTo(future.repair());
         // The original may have been on the device for months. A power failure must not take that back.
         flush();
         logManager.replaceCurrentWithFutureLog(present.topicPartition(), () -> onMoved.accept(future));

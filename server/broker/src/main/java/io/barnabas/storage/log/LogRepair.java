@@ -114,6 +114,13 @@ public final class LogRepair {
         }
     }
 
+    /** Marks the copy in another log directory as incomplete if this log is. */
+    public void passMarkTo(LogRepair copy) {
+        if (isIncomplete()) {
+            copy.markIncomplete(incompleteBelow);
+        }
+    }
+
     /** Runs {@link #check} in the background. */
     void schedule() {
         if (scheduled.compareAndSet(false, true)) {

@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -37,6 +38,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     Path root;
 
     private LogManager manager;
+    private PartitionLogs logs;
     private DamagedReplicas damaged;
     private long nowMs;
     private boolean otherIsWhole = true;
@@ -71,12 +73,12 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
     private void start() throws IOException {
         manager = new LogManager(
-                LogManagerSettings.defaults(List.of(root)),
+                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
                 LogConfig.of(Map.of("segment.bytes", "100")),
                 new ManualScheduler(),
                 Time.SYSTEM);
         manager.startup(topic -> Map.of());
-        PartitionLogs logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
+        logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
         damaged = new DamagedReplicas(0, logs, new FakePeers(), () -> nowMs);
         damaged.setOthers(this);
     }
@@ -134,6 +136,38 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         PartitionLog copy = tell(1, 1);
         appendThree(copy);
         assertSame(copy, tell(0, 0));
+    }
+
+    @Test
+    void shouldNotLeadWithANewLogThatCouldNotBeCreatedAtOnce() throws IOException {
+        // Given: a file is in the way in the directory that gets the new log
+        tell(1, 1);
+        manager.preferLogDir(TP, manager.logDir(otherDirectory().toString()).orElseThrow());
+        Files.createFile(otherDirectory().resolve("orders-0"));
+        assertThrows(ApiException.class, () -> tell(1, 1));
+
+        // When
+        manager.getOrCreateLog(TP, Optional.empty());
+
+        // Then
+        assertThrows(ApiException.class, () -> tell(0, 0));
+    }
+
+    @Test
+    void shouldNotLeadWithAnIncompleteLogThatHasMovedToAnotherDirectory() {
+        // Given
+        tell(1, 1);
+        PartitionLog copy = tell(1, 1);
+
+        // When
+        assertTrue(logs.beginMove(copy, otherDirectory().toString(), moved -> {}).maybeFinish());
+
+        // Then
+        assertThrows(ApiException.class, () -> tell(0, 0));
+    }
+
+    private Path otherDirectory() {
+        return root.resolve(manager.getLog(TP).orElseThrow().logDir().path().endsWith("a") ? "b" : "a");
     }
 
     @Test
