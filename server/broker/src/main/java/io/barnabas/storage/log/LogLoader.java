@@ -117,7 +117,7 @@ final class LogLoader {
      * @throws LoadCancelledException when it was cancelled; the files are in the same state as after a crash
      */
     UnifiedLog finish() throws IOException {
-        LostEpochs.restore(segments, checkpoint.recoveryPoint(), epochs, ident);
+        LostEpochs.restore(segments, checkpoint.logStartOffset(), checkpoint.recoveryPoint(), epochs, ident);
         for (LogSegment segment : segments.all()) {
             if (unindexed.contains(segment.baseOffset())) {
                 recovery.rebuildIndexes(segment);

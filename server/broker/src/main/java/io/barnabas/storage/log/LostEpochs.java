@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the leader epochs of a log in its batches. The checkpoint file is replaced without an fsync, so that elections are
  * quick. XFS may leave it empty after a power cut, even if the broker was stopped before.
+ *
+ * <p>The file also forgets the oldest epochs at once when the log start moves, and a crash can take that move back. Without those
+ * epochs, a leader would not see that a follower's log diverges there.
  */
 final class LostEpochs {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogLoader");
@@ -23,27 +26,35 @@ final class LostEpochs {
     private LostEpochs() {}
 
     /**
-     * Reads the headers of all batches below the recovery point if the log has leader epochs but their file is empty.
-     * The recovery reads the others.
+     * Reads the headers of the batches that the file does not cover. If it is empty, those are all below the recovery point; the
+     * recovery reads the others.
      */
-    static void restore(LogSegments segments, long recoveryPoint, LeaderEpochFileCache epochs, String ident)
+    static void restore(
+            LogSegments segments, long logStartOffset, long recoveryPoint, LeaderEpochFileCache epochs, String ident)
             throws IOException {
-        if (epochs.latestEpoch().isPresent()) {
+        List<EpochEntry> known = epochs.epochEntries();
+        long end = known.isEmpty() ? recoveryPoint : known.get(0).startOffset();
+        if (!known.isEmpty() && end <= logStartOffset) {
             return;
         }
         List<EpochEntry> found = new ArrayList<>();
         for (LogSegment segment : segments.all()) {
-            find(segment, recoveryPoint, found);
+            if (segment.baseOffset() < end) {
+                find(segment, end, found);
+            }
         }
+        found.removeIf(entry -> !known.isEmpty() && entry.epoch() > known.get(0).epoch());
         if (!found.isEmpty()) {
+            int last = found.get(found.size() - 1).epoch();
+            known.stream().filter(entry -> entry.epoch() > last).forEach(found::add);
             // With one write: after a crash, a file with only some of them would not be restored again.
             epochs.restore(found);
-            LOG.warn("{} The leader epochs were lost. Restored them from the log: {}", ident, found);
+            LOG.warn("{} The leader epochs below offset {} were lost. Restored them from the log", ident, end);
         }
     }
 
     /** Damaged data ends the search. Readers of the log will report it. */
-    private static void find(LogSegment segment, long recoveryPoint, List<EpochEntry> found) throws IOException {
+    private static void find(LogSegment segment, long end, List<EpochEntry> found) throws IOException {
         FileBatchCursor batches = segment.batches(0);
         long next = segment.baseOffset();
         try {
@@ -51,7 +62,7 @@ final class LostEpochs {
                 RecordBatch header = batches.header();
                 boolean follows = header.headerOffset() >= next && header.nextOffset() > header.headerOffset();
                 // The old formats have no epochs.
-                if (!follows || header.lastOffset() >= recoveryPoint || header.partitionLeaderEpoch() < 0) {
+                if (!follows || header.headerOffset() >= end || header.partitionLeaderEpoch() < 0) {
                     return;
                 }
                 if (found.isEmpty()

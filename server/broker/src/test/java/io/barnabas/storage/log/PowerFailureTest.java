@@ -8,6 +8,7 @@ import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -141,6 +142,25 @@ class PowerFailureTest {
     }
 
     @Test
+    void shouldKnowTheOldestLeaderEpochsAgainIfTheLogStartFallsBack() throws IOException {
+        // Given
+        UnifiedLog log = fixture.create(CONFIG);
+        for (int epoch : List.of(0, 1, 1, 2)) {
+            log.appendAsLeader(fixture.batch(1, 10), epoch);
+        }
+        List<EpochEntry> all = log.leaderEpochCache().epochEntries();
+        log.updateHighWatermark(4);
+        log.maybeIncrementLogStartOffset(2);
+        log.close();
+
+        // When: the checkpoint of the log start was not written
+        UnifiedLog loaded = fixture.load(CONFIG, new LogLoader.Checkpoint(4, 0, 4, false));
+
+        // Then
+        assertEquals(all, loaded.leaderEpochCache().epochEntries());
+    }
+
+    @Test
     void shouldRestoreLostLeaderEpochsWithOneWrite() throws IOException {
         // Given
         UnifiedLog log = fixture.create(CONFIG);
@@ -166,7 +186,7 @@ class PowerFailureTest {
         };
 
         // When
-        LostEpochs.restore(log.state.local.segments(), 2, new LeaderEpochFileCache(LogFixture.TP, empty), "");
+        LostEpochs.restore(log.state.local.segments(), 0, 2, new LeaderEpochFileCache(LogFixture.TP, empty), "");
 
         // Then
         assertEquals(List.of(2), written);
