@@ -77,6 +77,7 @@ final class Accidents {
         if (number / 5 % 4 == 1) {
             settings.put("min.insync.replicas", "3");
             settings.put("transaction.state.log.min.isr", "3");
+            settings.put("share.coordinator.state.topic.min.isr", "3");
         } else if (number / 5 % 4 == 3) {
             settings.put("unclean.leader.election.enable", "true");
         }

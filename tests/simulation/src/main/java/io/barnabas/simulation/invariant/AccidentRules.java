@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What must hold during and after an accident. Each method that can fail names its rule. */
@@ -161,8 +160,15 @@ public final class AccidentRules {
         loss.run();
         for (PartitionHistory history : watched) {
             // After too many losses, the elections still compare the replicas that were complete, but no others.
-            history.acknowledged.retainAll(copies(
-                    history.partition, broker -> !history.forgiven || history.lastComplete.contains(broker.id())));
+            Set<Acknowledged> left = new HashSet<>();
+            for (SimBroker broker : histories.brokers()) {
+                if (!history.forgiven || history.lastComplete.contains(broker.id())) {
+                    // A power failure can leave later segments behind a hole. Every recovery ends the log at the hole.
+                    LogFiles log = histories.log(broker.id(), history);
+                    left.addAll(copies(history.partition, broker, log == null ? Long.MAX_VALUE : log.endOffset()));
+                }
+            }
+            history.acknowledged.retainAll(left);
         }
     }
 
@@ -173,7 +179,8 @@ public final class AccidentRules {
             if (history.electedUncleanly || CompactedKeepsTheNewest.isCompacted(history.partition)) {
                 continue;
             }
-            Set<Acknowledged> copies = copies(history.partition, broker -> true);
+            Set<Acknowledged> copies = new HashSet<>();
+            histories.brokers().forEach(broker -> copies.addAll(copies(history.partition, broker, Long.MAX_VALUE)));
             int size = history.acknowledged.size();
             int first = history.partition.topic().equals(SimLogs.RECENT) ? Math.max(0, size - RETAINED_BATCHES) : 0;
             for (Acknowledged batch : history.acknowledged.subList(first, size)) {
@@ -184,22 +191,20 @@ public final class AccidentRules {
         }
     }
 
-    private Set<Acknowledged> copies(TopicPartition partition, Predicate<SimBroker> selected) {
-        Set<Acknowledged> copies = new HashSet<>();
-        folders(selected)
+    /** The batches in the broker's stray folders, and those of its log below the offset. */
+    private static List<Acknowledged> copies(TopicPartition partition, SimBroker broker, long end) {
+        return folders(broker)
                 .filter(folder -> Directories.partition(folder).equals(Optional.of(partition)))
-                .flatMap(folder -> folder.children().values().stream())
-                .filter(file -> file.name().endsWith(".log"))
-                .flatMap(file -> SegmentBytes.batches(file, 0).stream())
-                .map(StoredBatch::view)
-                .forEach(batch -> copies.add(new Acknowledged(batch.producerId(), batch.baseSequence())));
-        return copies;
+                .flatMap(folder -> folder.children().values().stream()
+                        .filter(file -> file.name().endsWith(".log"))
+                        .flatMap(file -> SegmentBytes.batches(file, 0).stream())
+                        .filter(batch -> batch.lastOffset() < end || folder.name().endsWith("-stray")))
+                .map(batch -> new Acknowledged(batch.view().producerId(), batch.view().baseSequence()))
+                .toList();
     }
 
-    private Stream<Inode> folders(Predicate<SimBroker> selected) {
-        return histories.brokers().stream()
-                .filter(selected)
-                .flatMap(broker -> broker.disk().directories().stream())
+    private static Stream<Inode> folders(SimBroker broker) {
+        return broker.disk().directories().stream()
                 .flatMap(directory -> Directories.logs(directory).stream())
                 .filter(folder -> !folder.name().endsWith("-delete"));
     }
@@ -231,7 +236,8 @@ public final class AccidentRules {
         if (histories.minIsr() == 3) {
             count("runs with a minimum of three");
         }
-        folders(broker -> true)
+        histories.brokers().stream()
+                .flatMap(AccidentRules::folders)
                 .filter(folder -> folder.name().endsWith("-stray"))
                 .forEach(folder -> count("stray folders"));
         for (PartitionHistory history : histories.all()) {
