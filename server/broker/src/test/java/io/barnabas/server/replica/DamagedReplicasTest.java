@@ -160,7 +160,8 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         PartitionLog copy = tell(1, 1);
 
         // When
-        assertTrue(logs.beginMove(copy, otherDirectory().toString(), moved -> {}).maybeFinish());
+        assertTrue(
+                logs.beginMove(copy, otherDirectory().toString(), moved -> {}).maybeFinish());
 
         // Then
         assertThrows(ApiException.class, () -> tell(0, 0));

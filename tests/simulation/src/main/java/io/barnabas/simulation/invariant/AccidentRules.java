@@ -198,8 +198,10 @@ public final class AccidentRules {
                 .flatMap(folder -> folder.children().values().stream()
                         .filter(file -> file.name().endsWith(".log"))
                         .flatMap(file -> SegmentBytes.batches(file, 0).stream())
-                        .filter(batch -> batch.lastOffset() < end || folder.name().endsWith("-stray")))
-                .map(batch -> new Acknowledged(batch.view().producerId(), batch.view().baseSequence()))
+                        .filter(batch ->
+                                batch.lastOffset() < end || folder.name().endsWith("-stray")))
+                .map(batch ->
+                        new Acknowledged(batch.view().producerId(), batch.view().baseSequence()))
                 .toList();
     }
 
