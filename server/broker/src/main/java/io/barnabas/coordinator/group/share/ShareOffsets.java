@@ -99,7 +99,7 @@ public final class ShareOffsets {
         return true;
     }
 
-    /** AlterShareGroupOffsets. It creates the group if there is none. Exactly one of the callbacks is called. */
+    /** AlterShareGroupOffsets. It creates the group with its first offset. Exactly one of the callbacks is called. */
     public void reset(
             GroupDecision decision,
             String groupId,
@@ -116,7 +116,7 @@ public final class ShareOffsets {
                 group -> run(
                         decision,
                         group,
-                        creation,
+                        startOffsets.isEmpty() ? List.of() : creation,
                         new Operation(
                                 group.stateTopics().startInitializing(startOffsets.keySet()),
                                 startOffsets.keySet(),

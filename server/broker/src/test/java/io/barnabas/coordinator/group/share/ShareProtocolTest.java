@@ -100,6 +100,10 @@ class ShareProtocolTest {
     }
 
     private List<Errors> reset(int partition, long offset) {
+        return reset(Map.of(new PartitionId(topicId, partition), offset));
+    }
+
+    private List<Errors> reset(Map<PartitionId, Long> offsets) {
         List<Errors> errors = new ArrayList<>();
         runner.decide(decision -> runner.shard
                 .shares()
@@ -107,7 +111,7 @@ class ShareProtocolTest {
                 .reset(
                         decision,
                         "g",
-                        Map.of(new PartitionId(topicId, partition), offset),
+                        offsets,
                         failures -> errors.add(failures.partitions().values().stream()
                                 .findAny()
                                 .orElse(Errors.NONE)),
@@ -159,6 +163,13 @@ class ShareProtocolTest {
         assertEquals(List.of(Errors.NON_EMPTY_GROUP), reset(1, 8));
         assertEquals(List.of(Errors.NON_EMPTY_GROUP), deleteGroup());
         assertEquals(Map.of(0, -1L, 1, 7L), stored);
+    }
+
+    @Test
+    void shouldNotCreateAGroupWithoutAnOffset() {
+        assertEquals(List.of(Errors.NONE), reset(Map.of()));
+
+        assertEquals(List.of(Errors.GROUP_ID_NOT_FOUND), deleteGroup());
     }
 
     @Test
