@@ -39,7 +39,7 @@ final class Side implements AutoCloseable {
         "transaction.state.log.num.partitions=1",
         "zookeeper.session.timeout.ms=6000",
         // Disable retention, because its timing would differ between the brokers.
-        "log.retention.check.interval.ms=100000000",
+        "log.initial.task.delay.ms=100000000",
         "log.cleaner.backoff.ms=100"
     };
 
