@@ -369,6 +369,7 @@ public final class BrokerFeatures {
         BrokerProblems problems = new BrokerProblems(
                 replicaManager,
                 ports.logServices().rewrites().logs(),
+                metadataCache,
                 ports.coordination()::connectionProblem,
                 ports.metrics());
         return new Feature("the problems", services -> List.of(DescribeProblemsHandler.of(problems)), () -> {});

@@ -9,16 +9,20 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
+import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,14 +44,16 @@ public final class BrokerProblems {
 
     private final ReplicaManager replicas;
     private final LogManager logs;
+    private final MetadataCache metadata;
     private final Supplier<Optional<String>> zooKeeper;
     private final Metrics metrics;
 
     /** @param zooKeeper tells why ZooKeeper cannot be used */
     public BrokerProblems(
-            ReplicaManager replicas, LogManager logs, Supplier<Optional<String>> zooKeeper, Metrics metrics) {
+            ReplicaManager replicas, LogManager logs, MetadataCache metadata, Supplier<Optional<String>> zooKeeper, Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
+        this.metadata = metadata;
         this.zooKeeper = zooKeeper;
         this.metrics = metrics;
         metrics.gauge(
@@ -61,7 +67,7 @@ public final class BrokerProblems {
                 .setProblems(Stream.of(
                                 List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps()),
                                 offlineReplicas(),
-                                List.of(blockedDeletions(), lateTransactions(), strayLogs()))
+                                List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
@@ -177,6 +183,28 @@ public final class BrokerProblems {
                 .setCount(gauge("kafka.server", "ReplicaManager", "PartitionsWithLateTransactionsCount"));
     }
 
+    private DescribedProblem unknownTopics() {
+        DescribedProblem problem = problem(
+                "Logs of unknown topics",
+                "The cluster does not know their topics, for example because ZooKeeper was restored from an older"
+                        + " backup. Clients do not see them, and they stay. Take them back or delete them while the"
+                        + " broker is stopped: see \"Stray logs\" in docs/storage.md.");
+        MetadataImage image = metadata.image();
+        if (image.brokers().isEmpty()) {
+            return problem;
+        }
+        // A new topic's role arrives before its metadata.
+        Set<TopicPartition> hosted = new HashSet<>();
+        replicas.forEachHosted((tp, partition) -> hosted.add(tp));
+        for (UnifiedLog log : logs.allLogs()) {
+            TopicPartition tp = log.topicPartition();
+            if (image.partition(tp) == null && !hosted.contains(tp)) {
+                add(problem, tp.topic(), log.directory() + " has " + log.size() + " bytes.");
+            }
+        }
+        return problem;
+    }
+
     private DescribedProblem strayLogs() {
         DescribedProblem problem = problem(
                 "Stray logs",
@@ -184,13 +212,13 @@ public final class BrokerProblems {
                         + " and they stay until you delete them. On the broker's machine, with DIR for the folder:",
                 "# Read them",
                 "bin/kafka-dump-log.sh --print-data-log --files DIR/SEGMENT.log",
-                "# Take them back as a new topic. ID is this broker, and LOG_DIR has the new topic's folder",
+                "# Take them back as a new topic. ID is this broker, and DATA is the log directory that gets rescued-0",
                 "bin/kafka-topics.sh --bootstrap-server HOST:PORT --create --topic rescued --replica-assignment ID"
                         + " --config retention.ms=-1",
                 "# Stop the broker for these two commands. If DIR has an encryption.key, copy that too",
-                "rm LOG_DIR/rescued-0/0* LOG_DIR/rescued-0/leader-epoch-checkpoint",
-                "cp DIR/*.log LOG_DIR/rescued-0/",
-                "# Delete them. The broker may run",
+                "rm DATA/rescued-0/0* DATA/rescued-0/leader-epoch-checkpoint",
+                "cp DIR/*.log DATA/rescued-0/",
+                "# Delete them, once you have read the new topic or do not need them. The broker may run",
                 "rm -r DIR");
         for (StrayDir stray : logs.upkeep().strays()) {
             add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");

@@ -1,0 +1,94 @@
+package io.barnabas.server.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.partition.Batches;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.UnifiedLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BrokerProblemsTest {
+    private final ReplicaFixture broker = new ReplicaFixture();
+
+    private LogManager logs;
+    private UnifiedLog log;
+    private BrokerProblems problems;
+
+    @BeforeEach
+    void start(@TempDir Path dir) throws IOException {
+        logs = new LogManager(
+                LogManagerSettings.defaults(List.of(dir)), LogConfig.of(Map.of()), new ManualScheduler(), Time.SYSTEM);
+        logs.startup(topic -> Map.of());
+        log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty());
+        log.appendAsLeader(Batches.of("value"), 0);
+        problems = new BrokerProblems(broker.manager, logs, broker.metadataCache, Optional::empty, broker.metrics);
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    @Test
+    void shouldReportALogWhileTheMetadataLacksItsTopic() {
+        assertEquals(List.of(), titles(), "before the first metadata");
+
+        update("other");
+        assertEquals(List.of("Logs of unknown topics"), titles());
+
+        update("orders");
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldNotReportANewTopicWhoseMetadataIsOnItsWay() {
+        update("other");
+
+        broker.lead(List.of(0), 0);
+
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldReportAndCountALogThatWasSetAside() {
+        logs.setAside(log);
+
+        assertEquals(List.of("Stray logs"), titles());
+        assertEquals(1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
+    }
+
+    private List<String> titles() {
+        return problems.describe().problems().stream().map(each -> each.title()).toList();
+    }
+
+    private void update(String topic) {
+        UpdateMetadataRequestData update = new UpdateMetadataRequestData()
+                .setControllerEpoch(1)
+                .setBrokerEpoch(broker.brokerEpoch)
+                .setLiveBrokers(List.of(new UpdateMetadataBroker()));
+        update.topicStates()
+                .add(new UpdateMetadataTopicState()
+                        .setTopicName(topic)
+                        .setPartitionStates(List.of(new UpdateMetadataPartitionState().setReplicas(List.of(0)))));
+        broker.manager.updateMetadata(update);
+    }
+}
