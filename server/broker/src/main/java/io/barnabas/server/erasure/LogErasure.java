@@ -92,30 +92,32 @@ final class LogErasure {
      *
      * @param committed the offset that its high watermark must have reached; 0 for a log that is no replica, and never gets further
      */
-    boolean isDue(UnifiedLog log, long committed, Time time) {
-        Proof held = proofOf(log, committed);
+    boolean isDue(UnifiedLog log, long endOffset, long committed, Time time) {
+        Proof held = proofOf(log, endOffset, committed);
         return (held == null || (held.blockedAtEnd() >= 0 && held.blockedAtEnd() != log.logEndOffset()))
                 && log.highWatermark() >= committed
                 && (problem.isEmpty() || time.nanoseconds() - failedNs >= RETRY_NS);
     }
 
-    boolean isProven(UnifiedLog log, long committed) {
-        Proof held = proofOf(log, committed);
+    boolean isProven(UnifiedLog log, long endOffset, long committed) {
+        Proof held = proofOf(log, endOffset, committed);
         return held != null && held.blockedAtEnd() < 0;
     }
 
-    private @Nullable Proof proofOf(UnifiedLog log, long committed) {
+    private @Nullable Proof proofOf(UnifiedLog log, long endOffset, long committed) {
         Proof held = proof;
         return held != null
                         && held.log() == log
                         && held.truncations() == log.truncations()
                         && held.highWatermark() >= committed
+                        // A log that is no replica now may have grown since it was read.
+                        && held.logEnd() >= Math.min(endOffset, log.logEndOffset())
                 ? held
                 : null;
     }
 
     Receipt receipt(UnifiedLog log, long endOffset) {
-        Proof held = proofOf(log, endOffset);
+        Proof held = proofOf(log, endOffset, endOffset);
         // A deposed leader may have older records of the keys above the end offset, until it truncates them.
         if (held == null || log.highWatermark() < held.logEnd()) {
             return unsigned(problem);

@@ -153,8 +153,8 @@ final class OpenErasure {
                 clean &= !replica;
             } else {
                 long committed = replica ? end : 0;
-                clean &= of(partition).isProven(log, committed);
-                if (idle && of(partition).isDue(log, committed, rewrites.time())) {
+                clean &= of(partition).isProven(log, end, committed);
+                if (idle && of(partition).isDue(log, end, committed, rewrites.time())) {
                     submit(() -> erase(log, end, () -> false), onWorked);
                 }
             }

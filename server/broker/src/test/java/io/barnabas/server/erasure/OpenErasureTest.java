@@ -38,17 +38,21 @@ class OpenErasureTest {
     void start(@TempDir Path root) throws IOException {
         logs = new RewrittenLogs(root).start();
         logs.append((int) END, "alice");
-        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(END));
         erasure = new OpenErasure(
                 BROKER,
-                new Progress(
-                        new Erasure(Uuid.randomUuid(), "User:a", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
-                        new TreeMap<>(),
-                        new TreeMap<>(Map.of(TP, List.of(BROKER))),
-                        Map.of(BROKER, true),
-                        Map.of()),
+                progress(END, BROKER),
                 KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
                 new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM));
+    }
+
+    private static Progress progress(long end, int replica) {
+        Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(end));
+        return new Progress(
+                new Erasure(new Uuid(1, 1), "User:a", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(TP, List.of(replica))),
+                Map.of(BROKER, true),
+                Map.of());
     }
 
     @AfterEach
@@ -95,6 +99,22 @@ class OpenErasureTest {
         logs.log().updateHighWatermark(END + 1);
 
         assertTrue(round().isSigned());
+    }
+
+    @Test
+    void shouldEraseWhatALogGotBetweenTheStartAndAMoveAway() throws IOException {
+        // Given a log that was erased at the start, and has grown since
+        erasure.update(progress(Erasure.UNFIXED, BROKER));
+        erasure.eraseAtStart(logs.log(), () -> false);
+        logs.append(2, "alice");
+
+        // When the end offset is fixed after the partition has moved to another broker
+        erasure.update(progress(END + 5, BROKER + 1));
+        round();
+
+        // Then
+        assertFalse(logs.isOnDisk("alice"));
+        assertTrue(erasure.work(() -> {}));
     }
 
     @Test
