@@ -164,8 +164,10 @@ final class ThrottleKeeper {
         Map<Integer, Map<String, String>> rates = new HashMap<>();
         writes.forEach((broker, byName) -> byName.forEach((name, written) -> {
             long rate = throttle + (written + step / 2) / step * step;
-            rates.computeIfAbsent(broker, id -> new HashMap<>())
-                    .put(name, Long.toString((rate - MARK) / MARK_MODULUS * MARK_MODULUS + MARK));
+            long marked = (rate - MARK) / MARK_MODULUS * MARK_MODULUS + MARK;
+            // Rounding down must not take most of a low throttle, or the copy would hardly gain on the writes.
+            marked += rate - marked > throttle / 2 ? MARK_MODULUS : 0;
+            rates.computeIfAbsent(broker, id -> new HashMap<>()).put(name, Long.toString(marked));
         }));
         return rates;
     }

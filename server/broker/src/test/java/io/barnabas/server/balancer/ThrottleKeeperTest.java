@@ -113,6 +113,17 @@ class ThrottleKeeperTest {
     }
 
     @Test
+    void shouldNotRoundALowThrottleAway() {
+        BalancerState.Orders orders = state.orders();
+        state = state.withOrders(
+                new BalancerState.Orders(orders.mode(), false, orders.task(), 1_000, orders.drained()));
+
+        reconcile(725, Set.of(), MOVE);
+
+        assertEquals(Map.of(FOLLOWER_RATE, "1777"), of(ConfigEntity.broker(3)));
+    }
+
+    @Test
     void shouldCleanUpAfterACrashAtAnyWrite() {
         boolean finished = false;
         for (int writes = 0; !finished; writes++) {
