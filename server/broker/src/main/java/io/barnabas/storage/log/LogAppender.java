@@ -232,7 +232,10 @@ final class LogAppender {
             size += each.sizeInBytes();
         }
         if (local.shouldRoll(size, maxTimestamp, lastOffset)) {
-            roll(firstOffset);
+            // A follower skips what compaction has removed. If a segment began above that gap and a crash left it
+            // empty, the log would end at an offset that no follower can reach.
+            long end = log.logEndOffset();
+            roll(lastOffset - end > Integer.MAX_VALUE ? firstOffset : end);
         }
         writeWithEpochs(records, lastOffset);
         LogSegment active = local.segments().last();

@@ -102,6 +102,25 @@ class PowerFailureTest {
     }
 
     @Test
+    void shouldEndAtItsLastRecordWhenTheFirstBatchAfterAGapOfCompactionIsLost() throws IOException {
+        // Given a follower with a full segment, whose leader has compacted the offsets 5 to 19 away
+        UnifiedLog log = fixture.create(CONFIG);
+        append(log, 5);
+        MemoryRecords fetched = fixture.batch(1, 100);
+        fetched.batches().forEach(batch -> batch.setLastOffset(20));
+        log.appendAsFollower(fetched);
+        assertEquals(2, log.numberOfSegments());
+
+        // When
+        log.closeHandlers();
+        Files.write(log.logSegments().get(1).logFile(), new byte[0]);
+        UnifiedLog again = fixture.loadUnclean(CONFIG);
+
+        // Then
+        assertEquals(5, again.logEndOffset());
+    }
+
+    @Test
     void shouldLeaveNoHoleWhenATruncationIsInterrupted() throws IOException {
         // Given
         UnifiedLog log = fixture.create(CONFIG);

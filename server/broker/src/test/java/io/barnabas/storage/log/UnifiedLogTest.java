@@ -450,6 +450,24 @@ class UnifiedLogTest {
     }
 
     @Test
+    void shouldFollowALeaderOverAGapThatNoIndexSpans() throws IOException {
+        // Given
+        UnifiedLog follower = fixture.create(Map.of());
+        fixture.append(follower, 1, 10);
+        long far = 2L + Integer.MAX_VALUE;
+        MemoryRecords fetched = fixture.batch(1, 10);
+        fetched.batches().forEach(batch -> batch.setLastOffset(far));
+
+        // When
+        follower.appendAsFollower(fetched);
+
+        // Then
+        assertEquals(
+                List.of(0L, far),
+                follower.logSegments().stream().map(LogSegment::baseOffset).toList());
+    }
+
+    @Test
     void shouldFindTheLargestTimestampOfWhatIsLeft() throws IOException {
         // Given
         UnifiedLog log = fixture.create(Map.of());
