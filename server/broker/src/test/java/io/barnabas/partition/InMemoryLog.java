@@ -32,6 +32,7 @@ public final class InMemoryLog extends FakePartitionLog {
     private final TreeMap<Integer, Long> epochs = new TreeMap<>();
     private volatile long logStartOffset;
     private volatile long highWatermark;
+    private volatile long emptySegmentAt;
     private volatile Long openTransactionFrom;
     private volatile int minInSyncReplicas = 1;
     private volatile boolean deletable = true;
@@ -185,6 +186,11 @@ public final class InMemoryLog extends FakePartitionLog {
         highWatermark = offset;
     }
 
+    /** Ends the log with an empty segment, which may lie above a gap of compaction. */
+    public void rollAt(long offset) {
+        emptySegmentAt = offset;
+    }
+
     private void add(RecordBatch batch) {
         byte[] bytes = new byte[batch.sizeInBytes()];
         batch.buffer().get(bytes);
@@ -233,7 +239,7 @@ public final class InMemoryLog extends FakePartitionLog {
         List<Batch> current = batches;
         return current.isEmpty()
                 ? logStartOffset
-                : current.get(current.size() - 1).lastOffset() + 1;
+                : Math.max(emptySegmentAt, current.get(current.size() - 1).lastOffset() + 1);
     }
 
     @Override

@@ -72,14 +72,16 @@ final class CoordinatorLoader {
     Summary load(int bufferBytes, BooleanSupplier wanted) throws IOException {
         offset = Math.max(offset, log.logStartOffset());
         while (wanted.getAsBoolean()) {
-            if (offset >= log.logEndOffset()) {
+            long end = log.logEndOffset();
+            if (offset >= end) {
                 return new Summary(records, bytes);
             }
             FetchDataInfo piece = log.read(offset, bufferBytes, FetchIsolation.LOG_END, true);
-            long next = replay(inMemory(piece), offset);
+            // An empty segment above a gap of compaction ends the log above its last batch.
+            long next = piece.records().sizeInBytes() == 0 ? end : replay(inMemory(piece), offset);
             if (next == offset) {
                 throw new CorruptRecordException(
-                        "No whole batch at offset " + offset + ", though the log goes on to " + log.logEndOffset());
+                        "No whole batch at offset " + offset + ", though the log goes on to " + end);
             }
             offset = next;
         }

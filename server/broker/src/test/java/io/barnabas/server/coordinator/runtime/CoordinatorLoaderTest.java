@@ -205,6 +205,21 @@ class CoordinatorLoaderTest {
         assertEquals(2, summary.records());
     }
 
+    @Test
+    void shouldLoadALogThatEndsAboveItsLastBatch() throws IOException {
+        // Given
+        append(offset("a", 1));
+        log.rollAt(9);
+
+        // When
+        loader.load(BUFFER, () -> true);
+        append(offset("a", 2));
+        loader.load(BUFFER, () -> true);
+
+        // Then
+        assertEquals(List.of("0 a=1", "9 a=2"), replayed);
+    }
+
     private static RecordBatchBuilder transactional(long producerId) {
         return new RecordBatchBuilder(Compression.NONE)
                 .producerState(producerId, (short) 0, 0)
