@@ -67,7 +67,7 @@ public final class ShareGroup extends Invariant implements ShareWitness {
     }
 
     /** @param untilMs the broker must keep it at least until then */
-    private record Lock(SimConnection connection, int leaderEpoch, long untilMs) {
+    private record Lock(SimConnection connection, long brokerEpoch, int leaderEpoch, long untilMs) {
         boolean isOf(String member) {
             return connection.client().toString().equals(member);
         }
@@ -114,7 +114,8 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         Fate fate = fate(item);
         int broker = connection.serverNode();
         int leaderEpoch = histories.ledEpoch(broker, item.partition());
-        Lock former = fate.locks.put(broker, new Lock(connection, leaderEpoch, queue.nowMs() + LOCK_MS - 1));
+        Lock lock = new Lock(connection, brokerEpoch(connection), leaderEpoch, queue.nowMs() + LOCK_MS - 1);
+        Lock former = fate.locks.put(broker, lock);
         require("OneLockPerRecord", !isCertain(item, former), item, "is acquired in spite of " + former);
         require("DeliveriesAreLimited", count >= 1 && count <= MAX_DELIVERIES, item, "has delivery " + count);
         boolean current = histories.of(item.partition()).state.leaderAndIsr().leaderEpoch() == leaderEpoch;
@@ -122,11 +123,19 @@ public final class ShareGroup extends Invariant implements ShareWitness {
         fate.deliveries = Math.max(fate.deliveries, count);
     }
 
-    /** A lock also ends with its connection, and may end with the leader epoch. */
+    private long brokerEpoch(SimConnection connection) {
+        return histories.brokers().get(connection.serverNode()).brokerEpoch();
+    }
+
+    /**
+     * A lock also ends with its connection, and may end with the leader epoch. A broker whose registration has ended
+     * stops leading, even if it gets the same leader epoch back.
+     */
     private boolean isCertain(Item item, Lock lock) {
         return lock != null
                 && queue.nowMs() < lock.untilMs
                 && lock.connection.isOpen()
+                && brokerEpoch(lock.connection) == lock.brokerEpoch
                 && histories.ledEpoch(lock.connection.serverNode(), item.partition()) == lock.leaderEpoch;
     }
 
@@ -161,9 +170,8 @@ public final class ShareGroup extends Invariant implements ShareWitness {
             if (type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT) {
                 onConfirmed(item, member, isCertain(item, lock));
             } else if (type == AcknowledgeType.RENEW && isCertain(item, lock)) {
-                fate(item)
-                        .locks
-                        .replace(broker, lock, new Lock(lock.connection, lock.leaderEpoch, sentMs + LOCK_MS - 1));
+                Lock renewed = new Lock(lock.connection, lock.brokerEpoch, lock.leaderEpoch, sentMs + LOCK_MS - 1);
+                fate(item).locks.replace(broker, lock, renewed);
             }
         });
     }
