@@ -138,6 +138,11 @@ final class Cast {
         transfers.forEach(SimApplication::stop);
     }
 
+    /** Lets the processors work their backlog off without pauses. */
+    void stopStalling() {
+        processors.forEach(SimApplication::stopStalling);
+    }
+
     /** Describes the work that the clients have not finished. */
     List<String> missing() {
         List<String> missing = new ArrayList<>();

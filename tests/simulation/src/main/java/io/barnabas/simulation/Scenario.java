@@ -201,7 +201,12 @@ public final class Scenario {
 
     private void recover() {
         Liveness liveness = new Liveness(cluster, cast);
-        if (!cluster.runUntil(liveness::isReached, RECOVERY_LIMIT_MS)) {
+        if (cluster.runUntil(liveness::isReached, RECOVERY_LIMIT_MS / 2)) {
+            return;
+        }
+        // With a large backlog, the processors' own pauses alone can use up the limit.
+        cast.stopStalling();
+        if (!cluster.runUntil(liveness::isReached, RECOVERY_LIMIT_MS / 2)) {
             throw liveness.violation();
         }
     }

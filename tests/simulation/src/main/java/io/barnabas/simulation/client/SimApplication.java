@@ -108,6 +108,11 @@ public final class SimApplication {
         }
     }
 
+    /** The running processes no longer pause in their transactions. */
+    public void stopStalling() {
+        lives.forEach(life -> life.session.stopStalling());
+    }
+
     /** Stops beginning transactions. Open transactions are still completed. */
     public void stop() {
         stopping = true;

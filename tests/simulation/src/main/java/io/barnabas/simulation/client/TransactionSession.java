@@ -61,6 +61,7 @@ final class TransactionSession {
     private boolean aborting;
     private boolean bump;
     private boolean dead;
+    private boolean stalls = true;
 
     TransactionSession(SimClient client, String transactionalId, int timeoutMs, Witnesses witnesses, Owner owner) {
         this.client = client;
@@ -119,6 +120,11 @@ final class TransactionSession {
     /** Aborts the current transaction at the next opportunity. */
     void abandon() {
         aborting |= transaction != null;
+    }
+
+    /** From now on no transaction pauses before it ends. */
+    void stopStalling() {
+        stalls = false;
     }
 
     private void step() {
@@ -236,7 +242,7 @@ final class TransactionSession {
 
     /** Ends the transaction, sometimes after a pause. The client may be replaced during that pause. */
     private void endSoon() {
-        if (client.queue.random().nextInt(STALLS) == 0) {
+        if (client.queue.random().nextInt(STALLS) == 0 && stalls) {
             client.later(client.queue.random().nextInt(MAX_STALL_MS), () -> end(!aborting && transaction.commit()));
         } else {
             end(!aborting && transaction.commit());
