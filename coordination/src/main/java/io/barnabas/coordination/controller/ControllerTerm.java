@@ -198,7 +198,9 @@ final class ControllerTerm {
         kafka.setAssignmentLimit(writer::refusal);
         busy = false;
         unwatchedTopics = state.image().topicNames();
-        tasks.addFirst(followUp(new ControllerEvent.Startup(state)));
+        // It writes nothing, and must not wait for a suspension to end: until it has run, the state is empty.
+        Task startup = followUp(new ControllerEvent.Startup(state));
+        guarded(startup, () -> process(startup));
         next();
         electionSettings.checkMinIsr(Optional.empty());
         new AdminNodes(dependencies.store(), term).begin();

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.coordination.Await;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.RegistrationMemory;
 import io.barnabas.coordination.SessionListener;
+import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.store.Futures;
@@ -86,6 +88,31 @@ class InMemoryClusterCoordinationTest extends ClusterCoordinationContract {
 
         // Then
         Await.until("t is known", () -> brokers.knows(0, "t", 1));
+    }
+
+    @Test
+    void shouldListReassignmentsIfItsTermBeginsWhileSuspended() {
+        // Given: a reassignment, and a standby that is told of a suspension while its reads still succeed
+        ClusterCoordination first = join(connect(), RegistrationMemory.none());
+        String moving = "{\"version\":2,\"partitions\":{\"0\":[2,0]},"
+                + "\"adding_replicas\":{\"0\":[2]},\"removing_replicas\":{\"0\":[0]}}";
+        Await.value(connect().multi(List.of(Write.create("/brokers/topics/t", moving.getBytes(UTF_8)))));
+        startBroker(first, 0);
+        Await.until("t is known", () -> brokers.knows(0, "t", 1));
+        StoreController standby = (StoreController) startBroker(join(connect(), RegistrationMemory.none()), 1);
+        Await.until("the election is lost", () -> standby.activeControllerId() == 0);
+        standby.onSuspended();
+        var all = new ListPartitionReassignmentsRequestData().setTopics(null);
+
+        // When
+        first.close();
+        Await.until(
+                "it answers",
+                () -> Await.value(standby.listPartitionReassignments(all)).errorCode() == 0);
+
+        // Then
+        assertEquals(
+                1, Await.value(standby.listPartitionReassignments(all)).topics().size());
     }
 
     @Test
