@@ -252,7 +252,10 @@ final class Accidents {
             move(new TopicPartition("events", 0));
         }
         cluster.run(random.nextInt(2_000));
+        // An earlier fault may still have a start pending. A broker that runs during the restore refuses the backup.
+        brokers.forEach(broker -> broker.setAway(true));
         brokers.forEach(this::stop);
+        brokers.forEach(broker -> broker.setAway(false));
         queue.note("ZooKeeper is restored");
         cluster.zooKeeper().restartWith(backup);
         cluster.checker().onRestore();
