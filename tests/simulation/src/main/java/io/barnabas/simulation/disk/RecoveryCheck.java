@@ -33,8 +33,13 @@ final class RecoveryCheck {
             return "it ends at " + end + ", but its batches end at " + files.endOffset() + " and were intact below "
                     + intactEnd;
         }
-        // Older batches may be there instead, if the power failure has also undone a truncation.
-        if (end > lostOffset && batches.get(files.indexOf(lostOffset)).baseOffset() > lostOffset) {
+        // Older batches may be there instead, if the power failure has also undone a truncation. A pruned log that has
+        // lost all records from its start offset on begins there again, empty.
+        boolean hasHole = end > lostOffset
+                && (batches.isEmpty()
+                        ? !files.isPruned()
+                        : batches.get(files.indexOf(lostOffset)).baseOffset() > lostOffset);
+        if (hasHole) {
             return "it has lost offset " + lostOffset + ", but goes on to " + end;
         }
         long bytes = batches.stream().mapToLong(batch -> batch.bytes().length).sum();
