@@ -50,7 +50,11 @@ public final class BrokerProblems {
 
     /** @param zooKeeper tells why ZooKeeper cannot be used */
     public BrokerProblems(
-            ReplicaManager replicas, LogManager logs, MetadataCache metadata, Supplier<Optional<String>> zooKeeper, Metrics metrics) {
+            ReplicaManager replicas,
+            LogManager logs,
+            MetadataCache metadata,
+            Supplier<Optional<String>> zooKeeper,
+            Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
         this.metadata = metadata;

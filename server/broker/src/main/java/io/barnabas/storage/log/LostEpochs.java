@@ -30,7 +30,7 @@ final class LostEpochs {
      * recovery reads the others.
      */
     static void restore(
-            LogSegments segments, LogLoader.Checkpoint checkpoint, LeaderEpochFileCache epochs, String ident)
+            LogSegments segments, long logStartOffset, long recoveryPoint, LeaderEpochFileCache epochs, String ident)
             throws IOException {
         List<EpochEntry> known = epochs.epochEntries();
         long end = known.isEmpty() ? recoveryPoint : known.get(0).startOffset();

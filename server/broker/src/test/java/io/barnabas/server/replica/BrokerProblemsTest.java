@@ -73,7 +73,8 @@ class BrokerProblemsTest {
         logs.setAside(log);
 
         assertEquals(List.of("Stray logs"), titles());
-        assertEquals(1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
+        assertEquals(
+                1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
     }
 
     private List<String> titles() {
