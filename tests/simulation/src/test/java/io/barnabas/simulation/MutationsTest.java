@@ -278,8 +278,14 @@ class MutationsTest {
             public Map<String, String> settings() {
                 return Map.of("offsets.commit.required.acks", "1");
             }
+
+            @Override
+            public BrokerLink link(int brokerId, int to, BrokerLink link) {
+                // With slow followers, about one seed in three loses a commit. Otherwise hardly one in a hundred does.
+                return new BrokenLink(link, request -> request, 300);
+            }
         };
-        Mutations.expect("CommittedOffsetsSurvive", hooks, 121, 1);
+        Mutations.expect("CommittedOffsetsSurvive", hooks, 1, 4);
     }
 
     @Test
