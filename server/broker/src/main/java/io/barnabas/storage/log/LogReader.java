@@ -58,6 +58,7 @@ final class LogReader {
             // The offset lies in a gap at the end of this segment: the next one starts above it.
             segment = log.segments().higher(segment.baseOffset());
         }
+        log.gaps().throwIfAnyBetween(startOffset, limit.messageOffset());
         return empty(abortedTxns);
     }
 

@@ -11,6 +11,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
@@ -126,6 +127,24 @@ class MissingFilesTest {
         // Then
         assertEquals(topic.equals("orders") ? 1 : 0, log.logStartOffset());
         assertEquals(!topic.equals("orders"), log.repair().hasGaps());
+    }
+
+    @Test
+    void shouldNotReadOverAGapToAnEmptyLastSegment() throws IOException {
+        // Given a follower's segment 3 whose end compaction has removed, a gap from 9 to 10, and an empty segment 10
+        MemoryRecords fetched = fixture.batch(1, 10);
+        fetched.batches().forEach(batch -> batch.setLastOffset(8));
+        log.appendAsFollower(fetched);
+        fixture.append(log, 1, 600);
+        fixture.append(log, 1, 600);
+        log.truncateTo(10);
+        log.logSegments().get(3).truncateTo(8);
+        restart();
+        remove(9, ".log");
+        restart();
+
+        // When / Then
+        expectReadFails(4, FetchIsolation.LOG_END);
     }
 
     @Test
