@@ -78,7 +78,8 @@ final class CoordinatorLoader {
             }
             FetchDataInfo piece = log.read(offset, bufferBytes, FetchIsolation.LOG_END, true);
             // An empty segment above a gap of compaction ends the log above its last batch.
-            long next = piece.records().sizeInBytes() == 0 ? end : replay(inMemory(piece), offset);
+            boolean isEnd = piece.records().sizeInBytes() == 0 && !hasBatchAt(end - 1);
+            long next = isEnd ? end : replay(inMemory(piece), offset);
             if (next == offset) {
                 throw new CorruptRecordException(
                         "No whole batch at offset " + offset + ", though the log goes on to " + end);
@@ -86,6 +87,13 @@ final class CoordinatorLoader {
             offset = next;
         }
         return null;
+    }
+
+    /** A read at a batch whose length is damaged is empty too, but the index finds the batches behind it. */
+    private boolean hasBatchAt(long wanted) throws IOException {
+        RecordBatch first =
+                inMemory(log.read(wanted, 1, FetchIsolation.LOG_END, true)).firstBatch();
+        return first != null && first.baseOffset() <= wanted;
     }
 
     private MemoryRecords inMemory(FetchDataInfo piece) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
@@ -21,11 +22,22 @@ import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.coordinator.group.GroupLoadReporter;
+import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CoordinatorLoaderTest {
     private static final int BUFFER = 200;
@@ -218,6 +230,40 @@ class CoordinatorLoaderTest {
 
         // Then
         assertEquals(List.of("0 a=1", "9 a=2"), replayed);
+    }
+
+    @Test
+    void shouldNotTakeADamagedLengthForTheEndOfTheLog(@TempDir Path dir) throws IOException {
+        // Given four batches, of which the second claims to be longer than the file
+        TopicPartition tp = new TopicPartition("__consumer_offsets", 7);
+        try (LogManager manager = start(dir)) {
+            UnifiedLog written = manager.getOrCreateLog(tp, Optional.empty());
+            for (int i = 0; i < 4; i++) {
+                written.appendAsLeader(
+                        with(new RecordBatchBuilder(Compression.NONE), offset("a", i))
+                                .build(),
+                        0,
+                        AppendContext.CLIENT);
+            }
+        }
+        Path file = dir.resolve("__consumer_offsets-7/00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 4 + Long.BYTES + 1] = 1;
+        Files.write(file, bytes);
+
+        // When / Then
+        try (LogManager manager = start(dir)) {
+            CoordinatorLoader ofDamaged =
+                    new CoordinatorLoader(tp, manager.getLog(tp).orElseThrow(), shard, SERDE, new GroupLoadReporter(1));
+            assertThrows(CorruptRecordException.class, () -> ofDamaged.load(BUFFER, () -> true));
+        }
+    }
+
+    private static LogManager start(Path dir) throws IOException {
+        LogManager manager = new LogManager(
+                LogManagerSettings.defaults(List.of(dir)), LogConfig.defaults(), new ManualScheduler(), Time.SYSTEM);
+        manager.startup(topic -> Map.of("index.interval.bytes", "150"));
+        return manager;
     }
 
     private static RecordBatchBuilder transactional(long producerId) {
