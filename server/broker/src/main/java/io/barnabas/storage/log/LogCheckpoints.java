@@ -19,7 +19,7 @@ final class LogCheckpoints {
 
     private final LogDir dir;
 
-    /** Partitions whose logs are there and not loaded yet. */
+    /** Partitions whose logs are there and not loaded yet, or wait to be replaced. */
     private final Set<TopicPartition> unsettled = ConcurrentHashMap.newKeySet();
 
     private final Entry recoveryPoints;

@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.storage.space.DiskSpace;
@@ -162,6 +163,20 @@ final class LogDirs {
         } catch (IOException e) {
             log.logDir().takeOffline("Error while lowering the recovery point of " + log.topicPartition(), e);
         }
+    }
+
+    /**
+     * A damaged log stays in the checkpoints until a new one {@link #onCreated replaces} it. So a start in between reports the
+     * loss, also after a clean stop. Otherwise the replica could stay eligible with an empty log.
+     */
+    void onSetAside(UnifiedLog log) {
+        if (log.repair().hasGaps()) {
+            checkpoints(log.logDir()).await(List.of(log.topicPartition()));
+        }
+    }
+
+    void onCreated(TopicPartition tp) {
+        dirs.values().forEach(checkpoints -> checkpoints.settle(tp));
     }
 
     void unlock() {

@@ -324,6 +324,7 @@ public final class LogManager implements AutoCloseable {
                         Errors.KAFKA_STORAGE_ERROR, "The log directory of " + tp + " is offline on this broker");
             }
             log = create(tp);
+            dirs.onCreated(tp);
             dirs.count(log, logs.put(tp, log));
             // The settings may have changed while the log waited for its key.
             configs.update(log);
@@ -431,6 +432,7 @@ public final class LogManager implements AutoCloseable {
     public synchronized Path setAside(UnifiedLog log) {
         futureLogs.abandon(log.topicPartition());
         Path stray = deleter.setAside(log);
+        dirs.onSetAside(log);
         dirs.count(null, logs.remove(log.topicPartition()));
         cleaning.forget(log.topicPartition(), log.logDir());
         return stray;

@@ -209,6 +209,26 @@ class MissingFilesTest {
         assertEquals(3, saved.stream().filter(name -> name.endsWith(".log")).count());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportALossAtTheNextStartIfNoLogHasReplacedADamagedOne(boolean replaced) throws IOException {
+        // Given
+        remove(1, ".log");
+        restart();
+        manager.setAside(log);
+        if (replaced) {
+            manager.getOrCreateLog(tp, Optional.of(ID));
+            manager.advanceRecoveryPoints();
+            manager.asyncDelete(tp);
+        }
+
+        // When
+        restart();
+
+        // Then
+        assertEquals(!replaced, manager.atStart().get(0).mayHaveLost());
+    }
+
     @Test
     void shouldWriteARolledSegmentAgainThatIsStillOpen() throws IOException {
         // Given
