@@ -43,6 +43,12 @@
       <artifactId>kafka-clients</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The ensemble of the integration tests reads znodes. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- What the application is written against; it runs on each of the releases below. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
