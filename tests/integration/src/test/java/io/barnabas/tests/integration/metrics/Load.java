@@ -140,6 +140,10 @@ final class Load {
             consumer.commitSync();
             // Poll for longer than the broker waits for new records.
             consumer.poll(Duration.ofMillis(700));
+            // Otherwise only the slower of two brokers may get one, and have its metrics.
+            Await.until("the consumer has sent a heartbeat", LIMIT, () -> consumer.metrics().values().stream()
+                    .anyMatch(metric ->
+                            metric.metricName().name().equals("heartbeat-total") && (double) metric.metricValue() > 0));
         }
     }
 
