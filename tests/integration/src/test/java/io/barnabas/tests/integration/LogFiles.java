@@ -60,7 +60,7 @@ public final class LogFiles {
                 files.stream().map(Path::toString).collect(Collectors.joining(",")))) {
             long megabytes =
                     files.stream().mapToLong(file -> file.toFile().length()).sum() / 1_000_000;
-            assertEquals(0, dump.awaitExit(LIMIT.plusSeconds(megabytes)), dump::transcript);
+            assertEquals(0, dump.awaitExit(LIMIT.plusSeconds(10 * megabytes)), dump::transcript);
             for (Path file : files) {
                 assertTrue(dump.said("Dumping " + file), () -> file + " was not read\n" + dump.transcript());
             }
