@@ -99,11 +99,16 @@ public final class ShareOffsets {
         return true;
     }
 
-    /** AlterShareGroupOffsets. It creates the group with its first offset. Exactly one of the callbacks is called. */
+    /**
+     * AlterShareGroupOffsets. Exactly one of the callbacks is called.
+     *
+     * @param creates whether to create the group if there is none
+     */
     public void reset(
             GroupDecision decision,
             String groupId,
             Map<PartitionId, Long> startOffsets,
+            boolean creates,
             Consumer<Failures> done,
             Consumer<ApiException> failed) {
         List<CoordinatorRecord> creation = new ArrayList<>();
@@ -116,7 +121,7 @@ public final class ShareOffsets {
                 group -> run(
                         decision,
                         group,
-                        startOffsets.isEmpty() ? List.of() : creation,
+                        creates ? creation : List.of(),
                         new Operation(
                                 group.stateTopics().startInitializing(startOffsets.keySet()),
                                 startOffsets.keySet(),

@@ -76,6 +76,9 @@ record AlterShareGroupOffsetsHandler(GroupCoordinator coordinator, ClusterFeatur
             }
             response.responses().add(answer);
         }
+        // As in Apache Kafka, one known topic creates the group, even without a known partition.
+        boolean creates =
+                response.responses().stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID));
         coordinator.decide(
                 request.groupId(),
                 (shard, decision) -> shard.shares()
@@ -84,6 +87,7 @@ record AlterShareGroupOffsetsHandler(GroupCoordinator coordinator, ClusterFeatur
                                 decision,
                                 request.groupId(),
                                 offsets,
+                                creates,
                                 failures -> context.respond(with(failures.partitions(), response)),
                                 context::fail),
                 error -> context.fail(error.exception()));

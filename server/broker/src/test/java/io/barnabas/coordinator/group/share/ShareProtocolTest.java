@@ -112,6 +112,7 @@ class ShareProtocolTest {
                         decision,
                         "g",
                         offsets,
+                        !offsets.isEmpty(),
                         failures -> errors.add(failures.partitions().values().stream()
                                 .findAny()
                                 .orElse(Errors.NONE)),
