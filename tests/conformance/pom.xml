@@ -58,6 +58,12 @@
       <version>2.8.2</version>
       <scope>test</scope>
     </dependency>
+    <!-- The ensemble of the integration tests reads znodes. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
