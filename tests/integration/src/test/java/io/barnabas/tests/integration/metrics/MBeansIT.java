@@ -126,7 +126,8 @@ class MBeansIT {
 
     /** Differences that come and go. Clients repeat some requests until the broker is ready. */
     private static final Pattern UNSTABLE = Pattern.compile(
-            "error=(COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|CONCURRENT_TRANSACTIONS|UNKNOWN_TOPIC.*)[ ,]"
+            "error=(COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|CONCURRENT_TRANSACTIONS|UNKNOWN_TOPIC.*"
+                    + "|NOT_COORDINATOR|NOT_LEADER_OR_FOLLOWER|LEADER_NOT_AVAILABLE|(FENCED|UNKNOWN)_LEADER_EPOCH)[ ,]"
                     + "|request=(AddPartitionsToTxn|ApiVersions|DescribeCluster|Fetch\\w*|FindCoordinator|InitProducerId"
                     + "|Metadata|OffsetCommit|Heartbeat|JoinGroup|SyncGroup)[ ,].*Count is"
                     + "|type=socket-server-metrics,.* connection(s|-count) is"
