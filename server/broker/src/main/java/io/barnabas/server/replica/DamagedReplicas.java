@@ -158,6 +158,7 @@ final class DamagedReplicas {
         });
         logs.setAside(tp, "It lacks segments, and is copied anew from broker " + role.leaderId() + ".");
         unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
+        logs.allowCleanShutdown(false);
         PartitionLog empty = logs.getOrCreate(tp, topicId, true);
         logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
         return empty;
@@ -165,10 +166,13 @@ final class DamagedReplicas {
 
     /** The controller may count this replica as eligible, or be adding it to the ISR, because of the old log. */
     private void markIfReplaced(TopicPartition tp, Uuid topicId, LogRepair repair) {
-        unmarked.computeIfPresent(new Replica(topicId, tp), (key, oldEnd) -> {
+        Replica replica = new Replica(topicId, tp);
+        Long oldEnd = unmarked.get(replica);
+        if (oldEnd != null) {
             repair.markIncomplete(oldEnd);
-            return null;
-        });
+            unmarked.remove(replica);
+            logs.allowCleanShutdown(unmarked.isEmpty());
+        }
     }
 
     private static ApiException refusal(String reason) {

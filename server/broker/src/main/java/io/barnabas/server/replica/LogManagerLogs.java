@@ -122,6 +122,11 @@ public class LogManagerLogs implements PartitionLogs {
     }
 
     @Override
+    public void allowCleanShutdown(boolean allowed) {
+        logManager.upkeep().allowCleanShutdown(allowed);
+    }
+
+    @Override
     public void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {
         logManager
                 .getLog(topicPartition)

@@ -103,6 +103,9 @@ public interface PartitionLogs {
      */
     void setAside(TopicPartition topicPartition, String reason);
 
+    /** While this is false, a shutdown counts as a crash, so that the controller does not rely on these logs afterwards. */
+    default void allowCleanShutdown(boolean allowed) {}
+
     /**
      * A move adds this broker to a partition that has a leader. Deletes a log from earlier times that may bring erased records back.
      *

@@ -102,6 +102,7 @@ final class LogLoading {
     private final CountDownLatch done;
     private final AtomicInteger running;
     private volatile boolean stopped;
+    private volatile boolean cleanShutdownAllowed = true;
     private volatile boolean hasDamagedLogs;
     private long startMs;
 
@@ -185,11 +186,17 @@ final class LogLoading {
 
     /** Whether the directory needs no recovery any more, so that a flush is enough for a clean shutdown. */
     boolean isSettled(LogDirLoader directory) {
-        boolean complete = !incomplete.contains(directory.dir())
-                && unloaded(directory.dir()).isEmpty()
+        if (!cleanShutdownAllowed || incomplete.contains(directory.dir())) {
+            return false;
+        }
+        boolean complete = unloaded(directory.dir()).isEmpty()
                 && postponed.values().stream().noneMatch(later -> later.job().directory() == directory);
         // The check of a log that was closed cleanly does not change it.
-        return complete || directory.hadCleanShutdown() && !incomplete.contains(directory.dir());
+        return complete || directory.hadCleanShutdown();
+    }
+
+    void allowCleanShutdown(boolean allowed) {
+        cleanShutdownAllowed = allowed;
     }
 
     /** An offline directory says nothing: its replicas cannot lead. */

@@ -116,6 +116,13 @@ public final class LogUpkeep {
         }
     }
 
+    /** While this is false, no log directory gets the marker of a clean shutdown. */
+    public void allowCleanShutdown(boolean allowed) {
+        if (loading != null) {
+            loading.allowCleanShutdown(allowed);
+        }
+    }
+
     /** Whether a log of the partition is being loaded or copied to another directory, or waits for its load. */
     public boolean hasOtherLog(TopicPartition tp) {
         return futureLogs.has(tp) || loading == null || loading.isLoading(tp) || loading.isPostponed(tp);

@@ -132,6 +132,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
         // Then
         assertEquals(1, manager.upkeep().strays().size());
+        assertTrue(manager.atStart().stream().anyMatch(dir -> dir.intact().contains(TP)), "the stop was clean");
         assertThrows(ApiException.class, () -> tell(0, 0));
         PartitionLog copy = tell(1, 1);
         appendThree(copy);
@@ -151,6 +152,24 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
         // Then
         assertThrows(ApiException.class, () -> tell(0, 0));
+    }
+
+    @Test
+    void shouldNotStopCleanlyWhileANewLogLacksItsMark() throws IOException {
+        // Given
+        tell(1, 1);
+        manager.preferLogDir(TP, manager.logDir(otherDirectory().toString()).orElseThrow());
+        Path obstacle = Files.createFile(otherDirectory().resolve("orders-0"));
+        assertThrows(ApiException.class, () -> tell(1, 1));
+        Files.delete(obstacle);
+        manager.getOrCreateLog(TP, Optional.empty());
+
+        // When
+        manager.close();
+        start();
+
+        // Then
+        assertTrue(manager.atStart().stream().noneMatch(dir -> dir.intact().contains(TP)));
     }
 
     @Test
