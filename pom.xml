@@ -411,6 +411,10 @@
             <excludedGroups>${tests.without}</excludedGroups>
             <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC @{coverage.agent}</argLine>
+            <environmentVariables>
+              <!-- As in the start script: a broker recognises a full disk by the English text of the error. -->
+              <LANGUAGE>C</LANGUAGE>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
