@@ -69,7 +69,7 @@ final class LogClosing {
             new CleanShutdownFile(dir.path()).write(brokerEpoch < 0 ? directory.brokerEpoch() : brokerEpoch);
         } else {
             int left = loading.unloaded(dir).size();
-            LOG.info("{} logs in {} are not recovered yet. The next start continues", left, dir);
+            LOG.info("{} does not count as cleanly shut down. The next start recovers it ({} logs wait)", dir, left);
         }
         return null;
     }
