@@ -6,6 +6,7 @@ import io.barnabas.metadata.ConfigEntity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,4 +48,17 @@ public interface EncryptionRules {
 
     /** Returns INVALID_REPLICA_ASSIGNMENT for each target that adds an unfit broker to an encrypted partition. */
     CompletableFuture<Map<TopicPartition, ApiException>> checkReassignments(Map<TopicPartition, List<Integer>> targets);
+
+    /**
+     * Identifies a master key without any secret.
+     *
+     * @param ciphertext of a key that protects nothing. It tells a master key from another one of the same name
+     */
+    record KeySample(String masterKey, String ciphertext) {}
+
+    /** The master key that a broker has taken into use last. It tells a broker without stored keys which one is right. */
+    CompletableFuture<Optional<KeySample>> masterKey();
+
+    /** Replaces it. It may fail if another broker does so at the same time. */
+    CompletableFuture<?> recordMasterKey(KeySample sample);
 }

@@ -11,8 +11,10 @@ import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
+import io.barnabas.coordination.znode.MasterKeyZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.TopicNames;
@@ -27,9 +29,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides by the present state of the store. A broker's own copy of the settings lacks the topics of other brokers. */
 final class StoreEncryptionRules implements EncryptionRules {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreEncryptionRules.class);
+
     private final MetadataStore store;
     private final ExtraTopicConfigs extras;
 
@@ -50,6 +56,32 @@ final class StoreEncryptionRules implements EncryptionRules {
 
     private CompletableFuture<Boolean> isOnByDefault() {
         return isOn(ConfigEntity.DEFAULT, false);
+    }
+
+    @Override
+    public CompletableFuture<Optional<KeySample>> masterKey() {
+        return Futures.optional(store.get(MasterKeyZNode.PATH))
+                .thenApply(node -> node.flatMap(StoreEncryptionRules::masterKeyIn));
+    }
+
+    private static Optional<KeySample> masterKeyIn(Node node) {
+        try {
+            return Optional.of(MasterKeyZNode.decode(node.data()));
+        } catch (IllegalArgumentException e) {
+            LOG.warn("Ignoring a znode with invalid data: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> recordMasterKey(KeySample sample) {
+        byte[] data = MasterKeyZNode.encode(sample);
+        return Futures.createMissing(store, MasterKeyZNode.FOLDERS)
+                .thenCompose(nothing -> store.exists(MasterKeyZNode.PATH, null))
+                .thenCompose(present -> store.multi(List.of(
+                        present.isEmpty()
+                                ? Write.create(MasterKeyZNode.PATH, data)
+                                : Write.setData(MasterKeyZNode.PATH, data, MetadataStore.ANY_VERSION))));
     }
 
     @Override

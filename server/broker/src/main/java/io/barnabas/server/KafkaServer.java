@@ -187,6 +187,10 @@ public final class KafkaServer {
                 "the open erasures",
                 logServices.erasures().load(),
                 config.zooKeeper().connectionTimeoutMs());
+        BrokerCoordination.await(
+                "the cluster's master key",
+                logServices.encryption().load(coordination.encryptionRules()),
+                config.zooKeeper().connectionTimeoutMs());
         // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
         logManager.startLoading(overrides);
         logServices.encryption().start();

@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * Encryption and erasure. They exist before the {@link Broker}, because a log needs both while it is loaded. Order of use: {@link #of},
- * {@link Erasures#load}, the loading of the logs, {@link Encryption#start}.
+ * {@link Erasures#load} and {@link Encryption#load}, the loading of the logs, {@link Encryption#start}.
  */
 public record LogServices(LogRewrites rewrites, Encryption encryption, Erasures erasures) {
     /** @param scheduler for light work that does not block */

@@ -6,6 +6,7 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimDataOfficer;
 import io.barnabas.simulation.disk.SimMasterKey;
+import io.barnabas.simulation.disk.SimMasterKey.Mistake;
 import io.barnabas.simulation.invariant.EncryptionRules;
 import io.barnabas.simulation.invariant.ErasureRules;
 import io.barnabas.simulation.world.EventQueue;
@@ -41,7 +42,8 @@ final class ProtectionCast {
     private final List<SimBroker> brokers;
     private final EventQueue queue;
     private final Random random;
-    private final List<SimMasterKey> masterKeys = new ArrayList<>();
+    private final List<SimMasterKey> masterKeys;
+    private final KeyOperator operator;
     private final Set<String> encrypted = new TreeSet<>();
     private final List<String> switched = new ArrayList<>();
     private final EncryptionRules encryption;
@@ -62,10 +64,8 @@ final class ProtectionCast {
         this.erasures = cluster.checker().addErasures();
         this.officer = new SimDataOfficer(
                 cluster.network(), node, brokers.stream().map(SimBroker::id).toList(), admin);
-        for (SimBroker broker : brokers) {
-            masterKeys.add(new SimMasterKey());
-            broker.setMasterKey(masterKeys.get(broker.id()));
-        }
+        this.operator = new KeyOperator(cluster, officer);
+        this.masterKeys = operator.keys();
         // A directory loses its mark only if no topic is encrypted for good.
         boolean switchesAll = random.nextBoolean();
         for (String topic : TOPICS) {
@@ -113,7 +113,7 @@ final class ProtectionCast {
     }
 
     private void act(SimBroker broker) {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(14)) {
             case 0, 1, 2 -> erase();
             case 3, 4 ->
                 switched.stream()
@@ -122,6 +122,7 @@ final class ProtectionCast {
             case 5 -> switched.forEach(topic -> set(topic, false));
             case 6 -> rotate();
             case 7, 8 -> outage(broker);
+            case 9, 10 -> mistake(broker);
             default -> officer.move();
         }
         // Chance alone would seldom hit a broker while it rewrites segments.
@@ -149,7 +150,7 @@ final class ProtectionCast {
         queue.note("the master key is rotated");
         counts.merge("rotations", 1, Integer::sum);
         masterKeys.forEach(SimMasterKey::rotate);
-        brokers.forEach(broker -> officer.rewrap(broker.id()));
+        operator.rewrap();
     }
 
     private void outage(SimBroker broker) {
@@ -159,6 +160,19 @@ final class ProtectionCast {
         queue.afterMs(random.nextInt(8_000), "the master key answers", () -> hit.forEach(SimMasterKey::endOutage));
         if (random.nextBoolean()) {
             faults.interruptSoon(broker);
+        }
+    }
+
+    private void mistake(SimBroker first) {
+        Mistake mistake = Mistake.values()[random.nextInt(Mistake.values().length)];
+        int durationMs = random.nextInt(8_000);
+        for (SimBroker broker : random.nextInt(3) == 0 ? brokers : List.of(first)) {
+            if (operator.make(mistake, broker, durationMs)) {
+                counts.merge("mistakes: " + mistake, 1, Integer::sum);
+            }
+        }
+        if (random.nextBoolean()) {
+            faults.interruptSoon(first);
         }
     }
 

@@ -110,7 +110,7 @@ class EncryptionMutationsTest {
     @Test
     void shouldNoticeSegmentsWithTheSameKey() {
         expect("KeystreamsAreUsedOnce", "a key that was used before", afterAppend(segment -> {
-            MasterKey.Wrapped stored = TopicKeyFile.read(segment.getParent()).orElseThrow();
+            TopicKeyFile stored = TopicKeyFile.read(segment.getParent()).orElseThrow();
             createSegment(copyOf(segment), keyring().open("any", stored));
         }));
     }

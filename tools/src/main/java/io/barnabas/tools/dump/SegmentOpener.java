@@ -53,8 +53,8 @@ final class SegmentOpener {
     /** Null if the directory has none. */
     private TopicKey topicKey(Path directory, Path segment) throws IOException {
         try {
-            MasterKey.Wrapped wrapped = TopicKeyFile.read(directory).orElse(null);
-            return wrapped == null ? null : TopicKey.read(directory, masterKey(wrapped.masterKey()));
+            TopicKeyFile file = TopicKeyFile.read(directory).orElse(null);
+            return file == null ? null : TopicKey.read(directory, masterKey(file.masterKey()));
         } catch (KeyUnavailableException e) {
             throw new KeyUnavailableException(segment + " is encrypted. " + e.getMessage(), e);
         }

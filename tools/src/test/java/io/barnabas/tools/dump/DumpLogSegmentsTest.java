@@ -103,7 +103,7 @@ class DumpLogSegmentsTest {
     /** Gives the partition a key, and returns the name of the master key, which is in a new file. */
     private String createKeys(Path keyFile) throws IOException {
         String name = KeyFile.create(keyFile);
-        TopicKeyFile.write(folder, new KeyFile(keyFile).wrap(KeyWrap.newKey(new SecureRandom())));
+        new TopicKeyFile(new KeyFile(keyFile).wrap(KeyWrap.newKey(new SecureRandom())), List.of()).write(folder);
         return name;
     }
 

@@ -4,8 +4,10 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.common.message.RewrapKeysResponseData;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.storage.encryption.KeyUnavailableException;
@@ -25,28 +27,27 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Brings this broker's logs into the form that their settings ask for, one segment at a time, so that an erasure need not wait long. It
- * also wraps their keys with the newest master key, and loads the logs that were offline for lack of one.
+ * also rotates and checks their keys, and loads the logs that were offline for lack of one.
  */
 public final class Encryption {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
     private static final long CHECK_MS = 500;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Otherwise an expired token or a lost key file would show only at the next start, with all logs offline. */
-    private static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final LogRewrites rewrites;
     private final LogManager logs;
@@ -54,15 +55,14 @@ public final class Encryption {
     private final Keyring ring;
     private final TopicGauges topicGauges;
     private final StrayKeys strays;
+    private final KeyCheck keyCheck;
     /** Logs that had or needed a key, with the settings for which nothing was left to do. */
     private final Map<UnifiedLog, LogConfig> settled = new ConcurrentHashMap<>();
 
     private final Map<UnifiedLog, Problem> problems = new ConcurrentHashMap<>();
     private final Deque<UnifiedLog> queue = new ArrayDeque<>();
-    private volatile @Nullable String masterKeyProblem;
     private volatile Supplier<MetadataImage> metadata = () -> MetadataImage.EMPTY;
     private long retriedNs;
-    private long refreshedNs;
 
     private record Problem(String sentence, long sinceNs) {}
 
@@ -74,8 +74,8 @@ public final class Encryption {
         this.ring = ring;
         this.topicGauges = new TopicGauges(metrics);
         this.strays = new StrayKeys(rewrites);
+        this.keyCheck = new KeyCheck(rewrites, ring, strays);
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
-        this.refreshedNs = retriedNs - REFRESH_NS;
         upkeep.keys().use(ring);
         metrics.gauge(name("EncryptedLogs"), () -> logs.allLogs().stream()
                 .filter(log -> log.config().encrypted() && isSettled(log))
@@ -84,10 +84,16 @@ public final class Encryption {
                 name("UnsettledLogs"),
                 () -> logs.allLogs().stream().filter(log -> !isSettled(log)).count());
         metrics.gauge(name("PostponedLogs"), () -> upkeep.postponed().size());
+        metrics.gauge(name("KeyCheckFailed"), () -> keyCheck.problem() == null ? 0 : 1);
     }
 
     private static MetricName name(String name) {
         return MetricName.of("kafka.server", "Encryption", name);
+    }
+
+    /** Reads which master key the cluster uses. Wait for it before the logs are loaded, because their stored keys win. */
+    public CompletableFuture<Void> load(EncryptionRules cluster) {
+        return ring.hasMasterKey() ? keyCheck.join(cluster) : CompletableFuture.completedFuture(null);
     }
 
     /** Call once, when the logs are being loaded. */
@@ -105,36 +111,40 @@ public final class Encryption {
     }
 
     /**
-     * Looks for the newest master key, with which all keys are then wrapped. It may wait for Vault.
+     * Takes the newest master key into use. The logs follow in the background. It may wait for Vault.
      *
-     * @return its name
      * @throws KeyUnavailableException if there is none, or it cannot be used
      */
-    public String refresh() {
+    public RewrapKeysResponseData rotate() {
+        RewrapKeysResponseData response = new RewrapKeysResponseData();
         try {
-            String newest = ring.refresh();
-            masterKeyProblem = null;
-            return newest;
+            ring.proveMasterKey();
         } catch (KeyUnavailableException e) {
-            if (!Objects.equals(e.getMessage(), masterKeyProblem)) {
-                LOG.warn("The master key cannot be used. {}", e.getMessage());
-            }
-            masterKeyProblem = e.getMessage();
-            throw e;
+            response.setOldKeyProblem(e.getMessage());
         }
+        response.setMasterKey(ring.rotate());
+        keyCheck.request();
+        return response;
     }
 
     private void check() {
-        if (rewrites.time().nanoseconds() - retriedNs >= RETRY_NS) {
-            retry();
-            if (upkeep.keys().isMarked()) {
-                strays.check(log -> isPlain(log) && !isOrphan(log));
+        if (ring.hasMasterKey()) {
+            for (UnifiedLog log : rotationDue()) {
+                if (!isPaused(log) && attempt(log, log.encryption()::updateKey)) {
+                    // The next step drops the older keys that no segment needs.
+                    settled.remove(log);
+                    problems.remove(log);
+                }
             }
+        }
+        if (rewrites.time().nanoseconds() - retriedNs >= RETRY_NS || (ring.hasMasterKey() && keyCheck.isRequested())) {
+            retry();
             retriedNs = rewrites.time().nanoseconds();
         }
         if (ring.hasMasterKey()) {
             Predicate<UnifiedLog> isGone =
-                    log -> logs.getLog(log.topicPartition()).orElse(null) != log;
+                    log -> logs.getLog(log.topicPartition()).orElse(null) != log
+                            && !upkeep.copies().contains(log);
             settled.keySet().removeIf(isGone);
             problems.keySet().removeIf(isGone);
             // First all keys, so that no new record waits for the old ones of other logs.
@@ -166,18 +176,22 @@ public final class Encryption {
         }
     }
 
+    /** Whatever their settings are: memory may have the last copy of a key. */
+    private List<UnifiedLog> rotationDue() {
+        return Stream.concat(logs.allLogs().stream(), upkeep.copies().stream())
+                .filter(log -> log.encryption().isRotationDue())
+                .sorted(Comparator.comparing(UnifiedLog::topicPartition))
+                .toList();
+    }
+
     private void retry() {
-        try {
-            boolean failing =
-                    masterKeyProblem != null || !upkeep.keys().refused().isEmpty();
-            if (ring.hasMasterKey() && (failing || rewrites.time().nanoseconds() - refreshedNs >= REFRESH_NS)) {
-                refreshedNs = rewrites.time().nanoseconds();
-                refresh();
-            }
-        } catch (KeyUnavailableException e) {
-            LOG.debug("The master key is tried again", e);
+        if (upkeep.keys().isMarked()) {
+            strays.check(log -> isPlain(log) && !isOrphan(log));
         }
-        upkeep.retry(masterKeyProblem == null && ring.hasMasterKey());
+        if (ring.hasMasterKey()) {
+            keyCheck.runIfDue();
+        }
+        upkeep.retry(keyCheck.masterKeyWorks());
     }
 
     private void unmark() {
@@ -250,16 +264,16 @@ public final class Encryption {
     /** A log that has never had a key, or has given it up, has no encrypted segment. */
     private boolean isSettled(UnifiedLog log) {
         LogConfig config = log.config();
-        String masterKey = log.encryption().masterKey();
         if (!config.encrypted()) {
-            return masterKey.isEmpty() && !problems.containsKey(log);
+            return log.encryption().masterKey().isEmpty() && !problems.containsKey(log);
         }
-        return settled.get(log) == config
-                && (masterKey.equals(ring.newest()) || ring.newest().isEmpty());
+        return settled.get(log) == config && !log.encryption().isRotationDue();
     }
 
     /** @param wanted selects topics by their names */
     public DescribeEncryptionResponseData describe(Predicate<String> wanted) {
+        // First, so that the rest is not older than the end of a rotation.
+        boolean rotating = !rotationDue().isEmpty() || strays.isRotationDue();
         SortedMap<TopicPartition, EncryptedReplica> replicas = new TreeMap<>();
         Map<TopicPartition, String> offline = new HashMap<>(upkeep.keys().refused());
         offline.putAll(upkeep.postponed());
@@ -277,8 +291,9 @@ public final class Encryption {
         replicas.forEach(
                 (partition, replica) -> replica.setTopic(partition.topic()).setPartition(partition.partition()));
         return new DescribeEncryptionResponseData()
-                .setMasterKey(ring.newest())
-                .setMasterKeyProblem(ring.hasMasterKey() ? masterKeyProblem : Keyring.NO_MASTER_KEY)
+                .setMasterKey(ring.inUse())
+                .setMasterKeyProblem(ring.hasMasterKey() ? keyCheck.problem() : Keyring.NO_MASTER_KEY)
+                .setRotating(rotating)
                 .setEncryptsByDefault(upkeep.encryptsByDefault())
                 .setMarked(upkeep.keys().isMarked())
                 .setStrayKeys(strays.describe(wanted))

@@ -22,8 +22,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Master keys in a text file: one AES-256 key in Base64 per line, the newest last. A comment begins with {@code #}. The file is read for
@@ -94,6 +96,17 @@ public final class KeyFile implements MasterKey {
         return name;
     }
 
+    /**
+     * The names of the keys in a file, the newest last. They follow from the keys, not from the comments.
+     *
+     * @throws IOException also if the file is missing or no key file
+     */
+    public static Set<String> names(Path file) throws IOException {
+        Set<String> names = new LinkedHashSet<>();
+        parse(file, SecretFile.read(file)).forEach(key -> names.add(name(key)));
+        return names;
+    }
+
     private static void createPrivate(Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -125,24 +138,37 @@ public final class KeyFile implements MasterKey {
     @Override
     public Wrapped wrap(byte[] key) {
         List<byte[]> keys = keys("No master key is available. ");
-        byte[] newest = keys.get(keys.size() - 1);
-        return new Wrapped(name(newest), Base64.getEncoder().encodeToString(KeyWrap.wrap(newest, key, RANDOM)));
+        return wrapWith(keys.get(keys.size() - 1), key);
+    }
+
+    @Override
+    public Wrapped wrap(byte[] key, String masterKey) {
+        return wrapWith(named(masterKey).get(0), key);
+    }
+
+    private static Wrapped wrapWith(byte[] master, byte[] key) {
+        return new Wrapped(name(master), Base64.getEncoder().encodeToString(KeyWrap.wrap(master, key, RANDOM)));
     }
 
     @Override
     public byte[] unwrap(Wrapped wrapped) {
-        String subject = "The master key " + wrapped.masterKey();
+        return named(wrapped.masterKey()).stream()
+                .flatMap(key -> KeyWrap.unwrap(key, wrapped.ciphertext()).stream())
+                .findFirst()
+                .orElseThrow(() -> new KeyUnavailableException("The master key " + wrapped.masterKey() + " in " + file
+                        + " does not fit: the wrapped key was changed."));
+    }
+
+    /** Returns at least one key. */
+    private List<byte[]> named(String masterKey) {
+        String subject = "The master key " + masterKey;
         List<byte[]> named = keys(subject + " is not available. ").stream()
-                .filter(key -> name(key).equals(wrapped.masterKey()))
+                .filter(key -> name(key).equals(masterKey))
                 .toList();
         if (named.isEmpty()) {
             throw new KeyUnavailableException(subject + " is missing from " + file + ".");
         }
-        return named.stream()
-                .flatMap(key -> decode(wrapped.ciphertext()).flatMap(bytes -> KeyWrap.unwrap(key, bytes)).stream())
-                .findFirst()
-                .orElseThrow(() -> new KeyUnavailableException(
-                        subject + " in " + file + " does not fit: the wrapped key was changed."));
+        return named;
     }
 
     private List<byte[]> keys(String failure) {

@@ -8,7 +8,7 @@ import io.barnabas.storage.encryption.MasterKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The master keys of a broker. One of them wraps, and each unwraps what it has wrapped. So a broker can move from one to the other. */
+/** The master keys of a broker. One of them has the newest key, and each serves the keys of its own names. So a broker can move from one to the other. */
 public final class MasterKeys implements MasterKey {
     private final Optional<MasterKey> file;
     private final Optional<MasterKey> vault;
@@ -38,12 +38,20 @@ public final class MasterKeys implements MasterKey {
     }
 
     @Override
+    public Wrapped wrap(byte[] key, String masterKey) {
+        return holderOf(masterKey).wrap(key, masterKey);
+    }
+
+    @Override
     public byte[] unwrap(Wrapped wrapped) {
-        boolean isVaults = wrapped.masterKey().startsWith(VaultTransit.PREFIX);
+        return holderOf(wrapped.masterKey()).unwrap(wrapped);
+    }
+
+    private MasterKey holderOf(String masterKey) {
+        boolean isVaults = masterKey.startsWith(VaultTransit.PREFIX);
         String setting = (isVaults ? MasterKeyConfigs.VAULT_URL : MasterKeyConfigs.KEY_FILE).name();
         return (isVaults ? vault : file)
                 .orElseThrow(() -> new KeyUnavailableException(
-                        "The master key " + wrapped.masterKey() + " is needed, but " + setting + " is not set."))
-                .unwrap(wrapped);
+                        "The master key " + masterKey + " is needed, but " + setting + " is not set."));
     }
 }

@@ -2,6 +2,8 @@ package io.barnabas.server.encryption;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
+import io.barnabas.storage.encryption.MasterKey.Wrapped;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.LogUpkeep;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
@@ -9,6 +11,7 @@ import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +21,15 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wraps the keys of stray directories with the newest master key, and decrypts them after their topic. */
+/** Rotates the keys of stray directories, and decrypts them after their topic. */
 final class StrayKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StrayKeys.class);
     private static final String UNKNOWN = "an unknown master key";
 
     private final LogRewrites rewrites;
     private final LogUpkeep upkeep;
-    private final Map<Path, String> masterKeys = new ConcurrentHashMap<>();
+    /** The directories that have been looked at, each with its key if it has one. */
+    private final Map<Path, Optional<Wrapped>> keys = new ConcurrentHashMap<>();
 
     StrayKeys(LogRewrites rewrites) {
         this.rewrites = rewrites;
@@ -39,26 +43,48 @@ final class StrayKeys {
      */
     void check(Predicate<UnifiedLog> isPlain) {
         List<StrayDir> strays = upkeep.strays();
-        masterKeys.keySet().retainAll(strays.stream().map(StrayDir::path).collect(Collectors.toSet()));
+        keys.keySet().retainAll(strays.stream().map(StrayDir::path).collect(Collectors.toSet()));
         for (StrayDir stray : strays) {
             try {
-                masterKeys.put(stray.path(), upkeep.masterKeyOf(stray));
-                update(stray, isPlain);
-                masterKeys.put(stray.path(), upkeep.masterKeyOf(stray));
+                if (read(stray).isPresent()) {
+                    update(stray, isPlain);
+                    read(stray);
+                }
             } catch (IOException | RuntimeException e) {
                 LOG.debug("The key of {} is tried again", stray.path(), e);
             }
         }
     }
 
+    private Optional<Wrapped> read(StrayDir stray) throws IOException {
+        Optional<Wrapped> key = TopicKeyFile.read(stray.path()).map(TopicKeyFile::wrapped);
+        keys.put(stray.path(), key);
+        return key;
+    }
+
+    private Optional<Wrapped> keyOf(StrayDir stray) {
+        return keys.getOrDefault(stray.path(), Optional.empty());
+    }
+
+    private boolean isRotationDue(StrayDir stray) {
+        return keyOf(stray).filter(upkeep.keys().ring()::isRotationDue).isPresent();
+    }
+
+    /** Whether a rotation has not reached all directories yet. It does not access the disk. */
+    boolean isRotationDue() {
+        return upkeep.strays().stream().anyMatch(this::isRotationDue);
+    }
+
+    /** The keys that the last {@link #check} has found. */
+    Map<StrayDir, Wrapped> stored() {
+        Map<StrayDir, Wrapped> stored = new LinkedHashMap<>();
+        upkeep.strays().forEach(stray -> keyOf(stray).ifPresent(key -> stored.put(stray, key)));
+        return stored;
+    }
+
     private void update(StrayDir stray, Predicate<UnifiedLog> isPlain) throws IOException {
-        String masterKey = masterKeys.getOrDefault(stray.path(), "");
-        if (masterKey.isEmpty()) {
-            return;
-        }
-        String newest = upkeep.keys().ring().newest();
-        if (!newest.isEmpty() && !newest.equals(masterKey)) {
-            upkeep.rewrap(stray);
+        if (isRotationDue(stray)) {
+            upkeep.renewKey(stray);
         }
         // The broker knows the settings only of topics that it has a log of. Missing ones are no request to decrypt.
         Optional<Uuid> topicId = new PartitionMetadataFile(stray.path()).read();
@@ -80,7 +106,9 @@ final class StrayKeys {
                         && topics.test(stray.partition().topic()))
                 .map(stray -> new StrayKey()
                         .setPath(stray.path().toString())
-                        .setMasterKey(masterKeys.getOrDefault(stray.path(), UNKNOWN)))
+                        .setMasterKey(keyOf(stray)
+                                .map(Wrapped::masterKey)
+                                .orElse(keys.containsKey(stray.path()) ? "" : UNKNOWN)))
                 .filter(key -> !key.masterKey().isEmpty())
                 .toList();
     }

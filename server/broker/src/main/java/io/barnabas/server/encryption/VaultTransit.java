@@ -31,7 +31,7 @@ final class VaultTransit implements MasterKey {
     private static final RestClient.Limits LIMITS = new RestClient.Limits(2_000, 3_000, 16 * 1024);
     private static final int MAX_ERROR_CHARS = 200;
 
-    private static final Pattern NAME = Pattern.compile(PREFIX + "(" + MasterKeyConfig.VAULT_NAME + "):v\\d+");
+    private static final Pattern NAME = Pattern.compile(PREFIX + "(" + MasterKeyConfig.VAULT_NAME + "):v(\\d{1,9})");
     private static final Pattern CIPHERTEXT = Pattern.compile("\\w+:(v\\d+):[A-Za-z0-9+/=]+");
     /** 32 bytes in Base64. */
     private static final Pattern PLAINTEXT = Pattern.compile("[A-Za-z0-9+/]{43}=");
@@ -46,26 +46,51 @@ final class VaultTransit implements MasterKey {
 
     @Override
     public Wrapped wrap(byte[] key) {
-        String name = PREFIX + config.key();
         try {
-            Map<?, ?> data = post(
-                    "encrypt/" + config.key(), "plaintext", Base64.getEncoder().encodeToString(key));
-            Matcher ciphertext = field(data, "ciphertext", CIPHERTEXT);
-            return new Wrapped(name + ":" + ciphertext.group(1), ciphertext.group());
+            return encrypt(config.key(), 0, key);
         } catch (IOException e) {
-            throw unavailable(name, e);
+            throw unavailable(PREFIX + config.key(), e);
         }
     }
 
-    /** Uses the transit key that has wrapped it. So a change of the configured one works like a rotation. */
+    @Override
+    public Wrapped wrap(byte[] key, String masterKey) {
+        Matcher name = parse(masterKey);
+        try {
+            Wrapped wrapped = encrypt(name.group(1), Integer.parseInt(name.group(2)), key);
+            if (!wrapped.masterKey().equals(masterKey)) {
+                throw new IOException(config.url() + " has wrapped with " + wrapped.masterKey() + " instead.");
+            }
+            return wrapped;
+        } catch (IOException e) {
+            throw unavailable(masterKey, e);
+        }
+    }
+
+    /** @param version 0 for the newest */
+    private Wrapped encrypt(String transitKey, int version, byte[] key) throws IOException {
+        Map<?, ?> data = post(
+                "encrypt/" + transitKey,
+                "plaintext",
+                Map.of("plaintext", Base64.getEncoder().encodeToString(key), "key_version", version));
+        Matcher ciphertext = field(data, "ciphertext", CIPHERTEXT);
+        return new Wrapped(PREFIX + transitKey + ":" + ciphertext.group(1), ciphertext.group());
+    }
+
+    private static Matcher parse(String masterKey) {
+        Matcher name = NAME.matcher(masterKey);
+        if (!name.matches()) {
+            throw new KeyUnavailableException(masterKey + " is no name of a master key in Vault.");
+        }
+        return name;
+    }
+
+    /** Uses the transit key that has wrapped it. So a change of the configured one works like a new version. */
     @Override
     public byte[] unwrap(Wrapped wrapped) {
-        Matcher name = NAME.matcher(wrapped.masterKey());
-        if (!name.matches()) {
-            throw new KeyUnavailableException(wrapped.masterKey() + " is no name of a master key in Vault.");
-        }
+        Matcher name = parse(wrapped.masterKey());
         try {
-            Map<?, ?> data = post("decrypt/" + name.group(1), "ciphertext", wrapped.ciphertext());
+            Map<?, ?> data = post("decrypt/" + name.group(1), "ciphertext", Map.of("ciphertext", wrapped.ciphertext()));
             return Base64.getDecoder()
                     .decode(field(data, "plaintext", PLAINTEXT).group());
         } catch (IOException e) {
@@ -78,15 +103,18 @@ final class VaultTransit implements MasterKey {
                 "The master key " + name + " is not available. " + cause.getMessage(), cause);
     }
 
-    /** @throws IOException with sentences for the operator */
-    private Map<?, ?> post(String operation, String field, String value) throws IOException {
+    /**
+     * @param secret the field of the request that no message may show
+     * @throws IOException with sentences for the operator
+     */
+    private Map<?, ?> post(String operation, String secret, Map<String, ?> request) throws IOException {
         String token = SecretFile.read(config.tokenFile()).strip();
         // The JDK would show an invalid header in its exception.
         if (!token.matches("[!-~]+")) {
             throw new IOException(config.tokenFile() + " must have a token and nothing else.");
         }
         String path = config.mount() + "/" + operation;
-        RestClient.Answer answer = send(path, token, Json.bytes(Map.of(field, value)));
+        RestClient.Answer answer = send(path, token, Json.bytes(request));
         Map<String, Object> body = json(answer.body());
         if (answer.status() == HttpURLConnection.HTTP_OK) {
             return body.get("data") instanceof Map<?, ?> data ? data : Map.of();
@@ -96,7 +124,7 @@ final class VaultTransit implements MasterKey {
             // A proxy may repeat the request in its error.
             String text = String.valueOf(list.get(0))
                     .replace(token, Password.HIDDEN)
-                    .replace(value, Password.HIDDEN)
+                    .replace(String.valueOf(request.get(secret)), Password.HIDDEN)
                     .replaceAll("[^!-~]+", " ")
                     .strip();
             errors = " (" + text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS)) + ")";

@@ -148,7 +148,7 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void forget(String topic) {
         overrides.forget(topic);
-        logManager.upkeep().keys().ring().forget(topic);
+        logManager.upkeep().forgetKeys(topic);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.barnabas.storage.encryption;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.Random;
 import javax.crypto.AEADBadTagException;
@@ -53,6 +54,15 @@ public final class KeyWrap {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Every JDK has AES-GCM", e);
+        }
+    }
+
+    /** The same for a wrapped key in Base64. */
+    public static Optional<byte[]> unwrap(byte[] outer, String base64) {
+        try {
+            return unwrap(outer, Base64.getDecoder().decode(base64));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

@@ -2,20 +2,25 @@ package io.barnabas.storage.encryption;
 
 import io.barnabas.common.Time;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The keys of a broker's topics, in memory. The partitions of a topic share one, so the master key is needed once per topic and start.
- * Thread-safe. Methods that use the master key may block for seconds, and throw {@link KeyUnavailableException}.
+ *
+ * <p>One master key is <em>in use</em>: it wraps all new keys, and only {@link #rotate} changes it. So a wrong key file cannot make the
+ * broker need a key that its operator does not have. A new key is handed out only after it was unwrapped again.
+ *
+ * <p>Thread-safe. Methods that use the master key may block for seconds, and throw {@link KeyUnavailableException}.
  */
 public final class Keyring {
     /** It can make and open no key. */
@@ -25,23 +30,47 @@ public final class Keyring {
     public static final String NO_MASTER_KEY =
             "This broker has no master key: set barnabas.encryption.key.file or barnabas.encryption.vault.url.";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Keyring.class);
+
     /** After a failure that took longer, calls fail at once for a while. Otherwise each partition would wait for a Vault that hangs. */
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** More than one, so that a damaged file does not count as a wrong master key. */
+    private static final int MAX_SAMPLES = 3;
+
     private final @Nullable MasterKey master;
     private final Random random;
     private final Time time;
-    /** Mostly one key per topic; during a rotation it is there in two wrappings. */
-    private final Map<String, List<TopicKey>> byTopic = new ConcurrentHashMap<>();
+    /** By topic, all keys that were made or unwrapped. If their master key is lost, this is the last copy. */
+    private final Map<String, Map<Wrapped, byte[]>> unwrapped = new ConcurrentHashMap<>();
 
     /** By the kind of the master key, so that Vault does not hold up a key file. */
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
-    private volatile String newest = "";
+    private volatile @Nullable InUse inUse;
 
     private record Failure(KeyUnavailableException cause, long retryNs) {}
+
+    /** The master key in use, from a start or a rotation to the next one. */
+    private static final class InUse {
+        final String name;
+        /** Keys that it has wrapped. A key in Vault that was deleted and made again has the same name, but unwraps none of them. */
+        final List<Wrapped> samples;
+
+        final boolean byRotation;
+        /** The keys that a rotation has made, or has found to be in order. */
+        final Set<Wrapped> current = ConcurrentHashMap.newKeySet();
+
+        final Map<String, TopicKey> forNewLogs = new ConcurrentHashMap<>();
+
+        InUse(List<Wrapped> samples, boolean byRotation) {
+            this.name = samples.get(0).masterKey();
+            this.samples = samples;
+            this.byRotation = byRotation;
+        }
+    }
 
     /**
      * @param master null if the broker has none
@@ -57,65 +86,176 @@ public final class Keyring {
         return master != null;
     }
 
-    /** The name of the master key's newest version at the last {@link #refresh}; empty before the first. */
-    public String newest() {
-        return newest;
+    /** The name of the master key in use; empty if there is none yet. It does not block. */
+    public String inUse() {
+        InUse now = inUse;
+        return now == null ? "" : now.name;
     }
 
-    /** Looks for the newest version of the master key, and returns its name. */
-    public String refresh() {
-        newest = call("", key -> key.wrap(KeyWrap.newKey(random))).masterKey();
-        return newest;
+    /**
+     * Continues with a master key from before the start. A later call wins, and a ring without any takes the newest master key.
+     *
+     * @param stored at least one key that it has wrapped
+     */
+    public synchronized void resume(List<Wrapped> stored) {
+        inUse = new InUse(stored.stream().distinct().limit(MAX_SAMPLES).toList(), false);
     }
 
-    /** Unwraps a stored key. */
-    public TopicKey open(String topic, Wrapped wrapped) {
-        return find(topic, known -> known.wrapped().equals(wrapped), () -> {
-            byte[] key = call(wrapped.masterKey(), each -> each.unwrap(wrapped));
-            return new TopicKey(key, wrapped, random);
-        });
+    /**
+     * Takes the newest master key into use, and returns its name. All older topic keys are {@linkplain #isRotationDue due} then.
+     *
+     * @throws KeyUnavailableException if it cannot wrap and unwrap; nothing has changed
+     */
+    public synchronized String rotate() {
+        String before = inUse();
+        inUse = newest(true);
+        LOG.info("A rotation takes the master key {} into use. It was {}", inUse(), before.isEmpty() ? "none" : before);
+        return inUse();
+    }
+
+    private InUse choose() {
+        InUse now = inUse;
+        return now == null ? chooseFirst() : now;
+    }
+
+    private synchronized InUse chooseFirst() {
+        InUse now = inUse;
+        if (now == null) {
+            now = newest(false);
+            inUse = now;
+        }
+        return now;
+    }
+
+    private InUse newest(boolean byRotation) {
+        byte[] key = KeyWrap.newKey(random);
+        return new InUse(List.of(proven(key, call("", each -> each.wrap(key)))), byRotation);
+    }
+
+    /** Proves that the master key in use is still the same one, and that it wraps and unwraps. Returns a key that protects nothing. */
+    public Wrapped proveMasterKey() {
+        return make(choose()).wrapped();
+    }
+
+    /** Proves that the next start can unwrap a stored key. */
+    public void prove(String topic, Wrapped stored) {
+        remember(topic, stored, unwrap(stored));
+    }
+
+    /** Unwraps a stored key, unless it is in memory. */
+    public TopicKey open(String topic, TopicKeyFile file) {
+        byte[] key = unwrapped.getOrDefault(topic, Map.of()).get(file.wrapped());
+        if (key == null) {
+            key = unwrap(file.wrapped());
+            remember(topic, file.wrapped(), key);
+        }
+        return new TopicKey(key, file, random);
     }
 
     /** The key for a partition that has none. */
     public TopicKey forNewLog(String topic) {
-        TopicKey found = find(topic, known -> true, () -> {
-            byte[] key = KeyWrap.newKey(random);
-            return new TopicKey(key, call("", each -> each.wrap(key)), random);
-        });
-        // A rotation leaves out a key that no log has, and its master key may be deleted by now.
-        return newest.isEmpty() ? found : rewrap(topic, found);
+        InUse now = choose();
+        TopicKey known = now.forNewLogs.get(topic);
+        if (known != null) {
+            return known;
+        }
+        TopicKey made = make(now);
+        remember(topic, made.wrapped(), made.present());
+        now.current.add(made.wrapped());
+        now.forNewLogs.put(topic, made);
+        return made;
     }
 
-    /** The same key, wrapped by the newest master key. */
-    public TopicKey rewrap(String topic, TopicKey key) {
-        return find(
-                topic,
-                known -> known.isSameKey(key) && known.wrapped().masterKey().equals(newest),
-                () -> {
-                    TopicKey rewrapped = call("", key::wrappedBy);
-                    newest = rewrapped.wrapped().masterKey();
-                    return rewrapped;
-                });
+    /** Lets the topic's new logs have the key of an open log, so that they need no master key. */
+    public void share(String topic, TopicKey key) {
+        InUse now = inUse;
+        if (now != null && !now.byRotation && key.file().masterKey().equals(now.name)) {
+            now.forNewLogs.putIfAbsent(topic, key.retaining(older -> false));
+        }
     }
 
-    /** A topic of this name gets a new key from now on. */
-    public void forget(String topic) {
-        byTopic.remove(topic);
+    /** Whether a rotation waits for {@link #renew} of this key. It does not block. */
+    public boolean isRotationDue(Wrapped stored) {
+        InUse now = inUse;
+        return now != null && now.byRotation && !now.current.contains(stored);
     }
 
-    private TopicKey find(String topic, Predicate<TopicKey> fits, Supplier<TopicKey> otherwise) {
-        return byTopic.getOrDefault(topic, List.of()).stream()
-                .filter(fits)
-                .findFirst()
-                .orElseGet(() -> {
-                    TopicKey made = otherwise.get();
-                    byTopic.computeIfAbsent(topic, name -> new CopyOnWriteArrayList<>())
-                            .add(0, made);
-                    return made;
-                });
+    /**
+     * The key that a log has after a rotation. That is a new one, so that the old master key opens no later segment. A key stays if the
+     * master key in use unwraps it, so a repeated rotation changes nothing.
+     */
+    public TopicKey renew(String topic, TopicKey key) {
+        InUse now = choose();
+        if (key.file().masterKey().equals(now.name)) {
+            try {
+                proven(key.present(), key.wrapped());
+                now.current.add(key.wrapped());
+                now.forNewLogs.putIfAbsent(topic, key.retaining(older -> false));
+                return key;
+            } catch (KeyUnavailableException e) {
+                LOG.warn("The stored key of {} is replaced from memory. {}", topic, e.getMessage());
+            }
+        }
+        return forNewLog(topic).succeeding(key);
     }
 
-    /** @param name of the master key to unwrap with; empty to wrap */
+    /**
+     * A topic of this name gets a new key from now on.
+     *
+     * @param isStored whether the broker keeps files of the topic. Then its keys stay in memory
+     */
+    public void forget(String topic, boolean isStored) {
+        InUse now = inUse;
+        if (now != null) {
+            now.forNewLogs.remove(topic);
+        }
+        if (!isStored) {
+            Map<Wrapped, byte[]> keys = unwrapped.remove(topic);
+            if (now != null && keys != null) {
+                now.current.removeAll(keys.keySet());
+            }
+        }
+    }
+
+    private void remember(String topic, Wrapped wrapped, byte[] key) {
+        unwrapped.computeIfAbsent(topic, name -> new ConcurrentHashMap<>()).put(wrapped, key);
+    }
+
+    private TopicKey make(InUse now) {
+        byte[] key = KeyWrap.newKey(random);
+        Wrapped wrapped = proven(key, call(now.name, each -> each.wrap(key, now.name)));
+        // After the wrap, so that the master key cannot have been replaced in between.
+        unwrapAny(now.samples);
+        return new TopicKey(key, new TopicKeyFile(wrapped, List.of()), random);
+    }
+
+    private void unwrapAny(List<Wrapped> samples) {
+        try {
+            unwrap(samples.get(0));
+        } catch (KeyUnavailableException e) {
+            if (samples.size() == 1) {
+                throw new KeyUnavailableException(
+                        "The master key in use does not unwrap what it has wrapped before. It may have been made again. "
+                                + e.getMessage(),
+                        e);
+            }
+            unwrapAny(samples.subList(1, samples.size()));
+        }
+    }
+
+    private Wrapped proven(byte[] key, Wrapped wrapped) {
+        if (!Arrays.equals(key, unwrap(wrapped))) {
+            throw new KeyUnavailableException(
+                    "The master key " + wrapped.masterKey() + " unwraps another key than it has wrapped.");
+        }
+        return wrapped;
+    }
+
+    private byte[] unwrap(Wrapped wrapped) {
+        return call(wrapped.masterKey(), each -> each.unwrap(wrapped));
+    }
+
+    /** @param name of the master key; empty for the newest */
     private <T> T call(String name, Function<MasterKey, T> call) {
         String need = name.isEmpty() ? "" : "It needs the master key " + name + ". ";
         String kind = name.split(":", 2)[0];

@@ -1,6 +1,6 @@
 package io.barnabas.storage.encryption;
 
-/** Wraps the keys of topics. It may have several versions, of which the newest wraps. Thread-safe; a call may block for some seconds. */
+/** Wraps the keys of topics. It may have several versions. Thread-safe; a call may block for some seconds. */
 public interface MasterKey {
     /**
      * A key in the form in which it is stored. Both parts are printable ASCII without line ends.
@@ -15,6 +15,13 @@ public interface MasterKey {
      * @throws KeyUnavailableException with a message that says what to check
      */
     Wrapped wrap(byte[] key);
+
+    /**
+     * Wraps with the version of this name, also if there is a newer one.
+     *
+     * @throws KeyUnavailableException with a message that names the master key
+     */
+    Wrapped wrap(byte[] key, String masterKey);
 
     /** @throws KeyUnavailableException with a message that names the master key */
     byte[] unwrap(Wrapped wrapped);

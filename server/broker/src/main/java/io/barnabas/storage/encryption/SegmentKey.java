@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
@@ -34,6 +35,9 @@ public final class SegmentKey {
     private static final ThreadLocal<Workspace> WORKSPACES = ThreadLocal.withInitial(Workspace::new);
 
     private final SecretKeySpec key;
+    /** The topic key that has wrapped it. */
+    private final byte[] wrapper;
+
     private volatile long unusedFrom;
 
     /** The JDK's cipher is fastest between two arrays. */
@@ -51,7 +55,8 @@ public final class SegmentKey {
         }
     }
 
-    private SegmentKey(byte[] key, long unusedFrom) {
+    private SegmentKey(byte[] key, byte[] wrapper, long unusedFrom) {
+        this.wrapper = wrapper;
         this.key = new SecretKeySpec(key, "AES");
         this.unusedFrom = unusedFrom;
     }
@@ -64,7 +69,7 @@ public final class SegmentKey {
         while (header.hasRemaining()) {
             file.write(header, header.position());
         }
-        return new SegmentKey(key, 0);
+        return new SegmentKey(key, topicKey.present(), 0);
     }
 
     /**
@@ -91,10 +96,11 @@ public final class SegmentKey {
         if (topicKey == null) {
             throw new KeyUnavailableException(name + " is encrypted, but its key " + keyFile + " is missing.");
         }
-        byte[] key = topicKey.unwrap(Arrays.copyOfRange(header.array(), Long.BYTES, end))
+        byte[] wrapped = Arrays.copyOfRange(header.array(), Long.BYTES, end);
+        byte[] wrapper = topicKey.wrapperOf(wrapped)
                 .orElseThrow(() -> new KeyUnavailableException(
                         name + " is encrypted with another key than that in " + keyFile + "."));
-        return new SegmentKey(key, Long.MAX_VALUE);
+        return new SegmentKey(KeyWrap.unwrap(wrapper, wrapped).orElseThrow(), wrapper, Long.MAX_VALUE);
     }
 
     /** The same for a file that is not open. */
@@ -131,6 +137,16 @@ public final class SegmentKey {
 
     public boolean mayWriteAt(long position) {
         return position >= unusedFrom;
+    }
+
+    /** Whether it is wrapped by the key for new segments, and not by an older one. */
+    public boolean isUnder(TopicKey topicKey) {
+        return Arrays.equals(wrapper, topicKey.present());
+    }
+
+    /** The topic key with only those older keys that these segments need. It is the same object if they need all. */
+    public static TopicKey neededOf(TopicKey topicKey, List<SegmentKey> segments) {
+        return topicKey.retaining(older -> segments.stream().anyMatch(each -> Arrays.equals(each.wrapper, older)));
     }
 
     private void crypt(long position, ByteBuffer from, ByteBuffer to) {

@@ -149,7 +149,7 @@ final class LocalLog {
     boolean shouldRoll(int size, long maxTimestamp, long lastOffset) throws IOException {
         LogConfig now = config;
         LogSegment active = segments.last();
-        return !active.takesAppends(keyForNewSegments() != null)
+        return !active.takesAppends(keyForNewSegments())
                 || active.shouldRoll(new RollParams(
                         now.maxSegmentMs(),
                         now.segmentBytes(),

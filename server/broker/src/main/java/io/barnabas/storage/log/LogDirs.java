@@ -151,6 +151,7 @@ final class LogDirs {
                 failAtStart(dir, new IOException("Error while loading the logs of " + dir + ": " + e.getMessage(), e));
             }
         }
+        keys.resume();
         DuplicateLogs.resolve(found, uniqueIds);
         found.removeIf(loader -> loader.dir().isOffline());
         return found;

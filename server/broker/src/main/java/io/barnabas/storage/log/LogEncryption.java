@@ -2,17 +2,26 @@ package io.barnabas.storage.log;
 
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.storage.encryption.MasterKey.Wrapped;
+import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Adds, rewraps and removes the key of an open log, for the one thread that follows the settings. A log that is created or loaded gets
+ * Adds, renews and removes the key of an open log, for the one thread that follows the settings. A log that is created or loaded gets
  * its key before its first append. One whose setting changes writes plain records until this thread has got the key.
  */
 public final class LogEncryption {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
+
     private final LogState log;
     private final LocalLog local;
     private final LogKeys keys;
@@ -30,8 +39,14 @@ public final class LogEncryption {
         return key == null ? "" : key.wrapped().masterKey();
     }
 
+    /** Whether a rotation has not reached the log yet. Thread-safe. */
+    public boolean isRotationDue() {
+        TopicKey key = local.key();
+        return key != null && keys.ring().isRotationDue(key.wrapped());
+    }
+
     /**
-     * Gives the log a key if it needs one, and wraps its key with the newest master key.
+     * Gives the log a key if it needs one, or the next one after a rotation.
      *
      * @throws KeyUnavailableException if the master key cannot be used; nothing has changed
      */
@@ -39,16 +54,44 @@ public final class LogEncryption {
         TopicKey key = local.key();
         Keyring ring = keys.ring();
         String topic = log.topicPartition().topic();
-        if (!local.config().encrypted() || (key != null && masterKey().equals(ring.newest()))) {
-            return;
+        if (key == null ? local.config().encrypted() : ring.isRotationDue(key.wrapped())) {
+            replace(key, key == null ? ring.forNewLog(topic) : ring.renew(topic, key));
         }
-        TopicKey next = key == null ? ring.forNewLog(topic) : ring.rewrap(topic, key);
+    }
+
+    /** The next key is on the device before its first use. */
+    private void replace(TopicKey key, TopicKey next) throws IOException {
         // Not the log's lock, for which appends would have to wait during the fsync.
         synchronized (local.directoryLock()) {
-            if (!log.isClosed()) {
+            if (next != key && local.key() == key && !log.isClosed()) {
                 keys.store(log.logDir(), local.directory(), next);
                 local.useKey(next);
             }
+        }
+    }
+
+    /** Writes the key file again if it differs from the key in memory. Returns the stored key; empty if there is none. */
+    public Optional<Wrapped> checkKeyFile() throws IOException {
+        synchronized (local.directoryLock()) {
+            TopicKey key = local.key();
+            if (key == null || log.isClosed()) {
+                return Optional.empty();
+            }
+            // The file of a rotation that has failed halfway is better than the key in memory.
+            if (!isRotationDue() && isChanged(key.file())) {
+                LOG.warn("{} Writing {} again, because it was changed", local.logIdent(), TopicKeyFile.NAME);
+                keys.store(log.logDir(), local.directory(), key);
+            }
+            return Optional.of(key.wrapped());
+        }
+    }
+
+    /** A missing file is left to the repair of the log, because its directory may be missing too. */
+    private boolean isChanged(TopicKeyFile expected) throws IOException {
+        try {
+            return !TopicKeyFile.read(local.directory()).orElse(expected).equals(expected);
+        } catch (KeyUnavailableException e) {
+            return true;
         }
     }
 
@@ -71,8 +114,9 @@ public final class LogEncryption {
         }
     }
 
-    /** Deletes the key unless the log needs it. The caller holds the {@link SegmentReplacement}, so no other segment is being written. */
+    /** Deletes the keys that the log does not need. The caller holds the {@link SegmentReplacement}, so no other segment is being written. */
     public void dropUnusedKey() throws IOException {
+        dropOlderKeys();
         log.lock.lock();
         try {
             if (local.key() != null
@@ -85,17 +129,47 @@ public final class LogEncryption {
             log.lock.unlock();
         }
         if (hasUnusedKeyFile && local.key() == null) {
-            // No header may come back after a power failure.
-            for (LogSegment segment : local.segments().between(local.recoveryPoint(), Long.MAX_VALUE)) {
-                segment.flush();
-            }
+            flushHeaders();
             synchronized (local.directoryLock()) {
                 log.throwIfClosed();
-                PlatformFiles.flushDirectory(local.directory());
                 PlatformFiles.deleteIfExists(local.directory().resolve(TopicKeyFile.NAME));
                 PlatformFiles.flushDirectory(local.directory());
             }
             hasUnusedKeyFile = false;
+        }
+    }
+
+    private void dropOlderKeys() throws IOException {
+        TopicKey key = local.key();
+        if (key == null || key.file().olderKeys().isEmpty()) {
+            return;
+        }
+        List<SegmentKey> inUse;
+        // An append that began before the rotation may still give a segment the older key.
+        log.lock.lock();
+        try {
+            inUse = local.segments().all().stream()
+                    .map(LogSegment::key)
+                    .filter(Objects::nonNull)
+                    .toList();
+        } finally {
+            log.lock.unlock();
+        }
+        TopicKey smaller = SegmentKey.neededOf(key, inUse);
+        if (smaller != key) {
+            flushHeaders();
+            replace(key, smaller);
+        }
+    }
+
+    /** No header that was removed, and no deleted segment, may come back after a power failure. */
+    private void flushHeaders() throws IOException {
+        for (LogSegment segment : local.segments().between(local.recoveryPoint(), Long.MAX_VALUE)) {
+            segment.flush();
+        }
+        synchronized (local.directoryLock()) {
+            log.throwIfClosed();
+            PlatformFiles.flushDirectory(local.directory());
         }
     }
 }

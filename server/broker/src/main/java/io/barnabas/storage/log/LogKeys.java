@@ -14,12 +14,18 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +80,49 @@ public final class LogKeys {
         }
     }
 
+    /**
+     * Tells the ring which master key the stored keys need, whatever the key file has now. After an interrupted rotation that is the one
+     * which most of them need. Call before any log is loaded.
+     */
+    void resume() {
+        if (ring.hasMasterKey()) {
+            dirs.stream()
+                    .filter(dir -> !dir.isOffline())
+                    .flatMap(dir -> storedIn(dir).stream())
+                    .collect(Collectors.groupingBy(Wrapped::masterKey, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .max(Comparator.comparingInt(List::size))
+                    .ifPresent(ring::resume);
+        }
+    }
+
+    /** Leaves out what cannot be read. The loading of the logs reports that. */
+    private static List<Wrapped> storedIn(LogDir dir) {
+        List<Wrapped> keys = new ArrayList<>();
+        try {
+            for (String name : new TreeSet<>(LogFileNames.list(dir.path()))) {
+                if (LogFileNames.partition(name).isPresent()
+                        && !LogFileNames.isMarked(name, LogFileNames.DELETE_DIR)
+                        && !LogFileNames.isMarked(name, LogFileNames.FUTURE_DIR)) {
+                    storedIn(dir.path().resolve(name)).ifPresent(file -> keys.add(file.wrapped()));
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("Could not list the keys in {}", dir, e);
+        }
+        return keys;
+    }
+
+    /** Empty also if the file cannot be read. */
+    static Optional<TopicKeyFile> storedIn(Path partitionDirectory) {
+        try {
+            return TopicKeyFile.read(partitionDirectory);
+        } catch (IOException | KeyUnavailableException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Gets the key for a new log, before its directory is created. It throws KAFKA_STORAGE_ERROR, which makes the replica offline. */
     void prepare(TopicPartition tp, LogConfig config) {
         try {
@@ -90,17 +139,22 @@ public final class LogKeys {
 
     /** Unwraps the key in a partition's directory, which may have been copied from another log directory. Null if there is none. */
     TopicKey open(LogContext log, Path directory) throws IOException {
-        Wrapped wrapped = TopicKeyFile.read(directory).orElse(null);
-        if (wrapped == null) {
+        TopicKeyFile file = TopicKeyFile.read(directory).orElse(null);
+        if (file == null) {
             return null;
         }
         mark(log.logDir());
-        return ring.open(log.topicPartition().topic(), wrapped);
+        TopicKey key = ring.open(log.topicPartition().topic(), file);
+        // A stray directory may be from an earlier topic of this name.
+        if (!LogFileNames.isMarked(directory.getFileName().toString(), LogFileNames.STRAY_DIR)) {
+            ring.share(log.topicPartition().topic(), key);
+        }
+        return key;
     }
 
     synchronized void store(LogDir dir, Path directory, TopicKey key) throws IOException {
         mark(dir);
-        TopicKeyFile.write(directory, key.wrapped());
+        key.file().write(directory);
     }
 
     private synchronized void mark(LogDir needed) throws IOException {

@@ -3,8 +3,6 @@ package io.barnabas.storage.log;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.storage.encryption.KeyUnavailableException;
-import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -327,14 +325,9 @@ final class LogLoading {
     }
 
     private static String masterKeyOf(LoadJob job) {
-        try {
-            return TopicKeyFile.read(
-                            job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition())))
-                    .map(MasterKey.Wrapped::masterKey)
-                    .orElse("");
-        } catch (IOException | KeyUnavailableException e) {
-            return "";
-        }
+        return LogKeys.storedIn(job.directory().dir().path().resolve(LogFileNames.directoryName(job.topicPartition())))
+                .map(TopicKeyFile::masterKey)
+                .orElse("");
     }
 
     String masterKeyOfPostponed(TopicPartition tp) {

@@ -128,6 +128,11 @@ public final class LogUpkeep {
         return futureLogs.has(tp) || loading == null || loading.isLoading(tp) || loading.isPostponed(tp);
     }
 
+    /** The logs into which moves between log directories write. */
+    public Collection<UnifiedLog> copies() {
+        return futureLogs.all();
+    }
+
     /** Whether a move that began before the topic was encrypted still writes readable records. */
     public boolean hasPlainCopy(TopicPartition tp) {
         return futureLogs.all().stream()
@@ -179,13 +184,8 @@ public final class LogUpkeep {
                 .toList();
     }
 
-    /** The name of the master key that a stray directory needs; empty if it has no key. */
-    public String masterKeyOf(StrayDir stray) throws IOException {
-        return TopicKeyFile.read(stray.path()).map(key -> key.masterKey()).orElse("");
-    }
-
-    /** Wraps the key of a stray directory with the newest master key. */
-    public void rewrap(StrayDir stray) throws IOException {
+    /** Gives a stray directory the key that a rotation asks for. */
+    public void renewKey(StrayDir stray) throws IOException {
         LogDir dir = dirOf(stray);
         change(dir, stray.path(), () -> {
             TopicKey key = keys().open(contexts.apply(dir, stray.partition()), stray.path());
@@ -193,9 +193,17 @@ public final class LogUpkeep {
                 keys().store(
                                 dir,
                                 stray.path(),
-                                keys().ring().rewrap(stray.partition().topic(), key));
+                                keys().ring().renew(stray.partition().topic(), key));
             }
         });
+    }
+
+    /** Call when a topic was deleted. Its stray directories stay, so a rotation may still need their keys from memory. */
+    public void forgetKeys(String topic) {
+        boolean hasStrays = strays().stream()
+                .anyMatch(stray ->
+                        LogFileNames.isOf(topic, stray.path().getFileName().toString()));
+        keys().ring().forget(topic, hasStrays);
     }
 
     /** Opens a stray directory as a log whose settings ask for no encryption. */

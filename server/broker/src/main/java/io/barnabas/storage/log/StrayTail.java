@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -22,15 +23,19 @@ final class StrayTail {
     private final Optional<Uuid> topicId;
     private final long offset;
     private final Path directory;
+    /** Null if the log has none. A rotation does not wait for the log's lock. */
+    private final TopicKey key;
 
-    /** The name follows from the records, so that an attempt after a crash replaces the copy of the one before. */
+    /** The name follows from the records and their key, so that an attempt after a crash replaces the copy of the one before. */
     StrayTail(LogState log, Optional<Uuid> topicId, long offset) throws IOException {
         this.local = log.local;
         this.topicId = topicId;
         this.offset = offset;
+        this.key = local.key();
         RecordBatch last = local.segments().lastBatchBelow(log.logEndOffset());
         String records = topicId + " " + offset + " "
-                + (last == null ? "" : last.lastOffset() + " " + last.partitionLeaderEpoch() + " " + last.crc());
+                + (last == null ? "" : last.lastOffset() + " " + last.partitionLeaderEpoch() + " " + last.crc())
+                + (key == null ? "" : " " + key.wrapped().ciphertext());
         String id = UUID.nameUUIDFromBytes(records.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "");
@@ -52,12 +57,16 @@ final class StrayTail {
                 metadata.flush();
             }
             LogDir dir = local.context().logDir();
-            TopicKey key = local.key();
-            if (key != null) {
+            // The file of an earlier attempt has this key, and perhaps a newer one that its segments need.
+            if (key != null && !Files.exists(directory.resolve(TopicKeyFile.NAME))) {
                 dir.keys().store(dir, directory, key);
             }
             LogSegment segment = local.segments().floor(offset);
-            SegmentTail.copy(segment, offset, directory, segment.isEncrypted() ? key : local.keyForNewSegments());
+            SegmentTail.copy(
+                    segment,
+                    offset,
+                    directory,
+                    segment.isEncrypted() || local.config().encrypted() ? key : null);
             PlatformFiles.flushDirectory(directory);
             PlatformFiles.flushDirectory(dir.path());
         } catch (IOException e) {

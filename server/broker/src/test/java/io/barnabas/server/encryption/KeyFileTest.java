@@ -49,6 +49,8 @@ class KeyFileTest {
         assertNotEquals(first, second);
         assertEquals(first, old.masterKey());
         assertEquals(second, current.masterKey());
+        assertEquals(first, keys.wrap(KEY, first).masterKey());
+        assertThrows(KeyUnavailableException.class, () -> keys.wrap(KEY, "file:00000000"));
         assertArrayEquals(KEY, keys.unwrap(old));
         assertArrayEquals(KEY, keys.unwrap(current));
         assertEquals("rw-------", mode());

@@ -72,8 +72,11 @@ class MasterKeysTest {
                 + exchange.getRequestHeaders().getFirst("X-Vault-Token") + " "
                 + exchange.getRequestHeaders().getFirst("X-Vault-Namespace"));
         Map<String, Object> request = Json.object(exchange.getRequestBody().readAllBytes(), "request");
+        String version = String.valueOf(request.get("key_version"));
         Map<String, String> data = request.containsKey("plaintext")
-                ? Map.of("ciphertext", "vault:v7:" + request.get("plaintext"))
+                ? Map.of(
+                        "ciphertext",
+                        "vault:v" + (version.equals("0") ? "7" : version) + ":" + request.get("plaintext"))
                 : Map.of("plaintext", request.get("ciphertext").toString().replace("vault:v7:", ""));
         byte[] body = fixedAnswer == null ? Json.bytes(Map.of("data", data)) : fixedAnswer.getBytes(UTF_8);
         exchange.sendResponseHeaders(status, body.length);
@@ -122,6 +125,15 @@ class MasterKeysTest {
                         "/v1/teams/keys/decrypt/kafka hvs.secret shop",
                         "/v1/teams/keys/encrypt/other renewed shop"),
                 requests);
+    }
+
+    @Test
+    void shouldWrapWithTheNamedVersionAndWithNoOther() {
+        assertEquals("vault:before:v3", keys().wrap(KEY, "vault:before:v3").masterKey());
+        assertEquals(List.of("/v1/transit/encrypt/before hvs.secret null"), requests);
+
+        fixedAnswer = "{\"data\":{\"ciphertext\":\"vault:v7:AAAA\"}}";
+        assertFails("has wrapped with vault:kafka:v7 instead", () -> keys().wrap(KEY, "vault:kafka:v3"));
     }
 
     @Test

@@ -29,8 +29,7 @@ class StrayKeysTest {
                     new StrayKeys(new LogRewrites(logs.manager, logs.rewriter, new ManualScheduler(), Time.SYSTEM));
 
             // When the master key is rotated
-            logs.master.rotate();
-            logs.manager.upkeep().keys().ring().refresh();
+            logs.rotate();
             strays.check(log -> false);
 
             // Then

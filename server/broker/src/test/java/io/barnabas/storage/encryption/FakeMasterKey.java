@@ -8,32 +8,44 @@ import java.util.Random;
 /** A master key with numbered versions, which a test can take away. */
 public final class FakeMasterKey implements MasterKey {
     private final Random random = new Random(1);
-    private final Map<String, byte[]> versions = new HashMap<>();
-    private String newest = "";
+    public final Map<String, byte[]> versions = new HashMap<>();
+    private int newest;
     public boolean available = true;
+    public boolean unwraps = true;
 
     public FakeMasterKey() {
         rotate();
     }
 
     public void rotate() {
-        newest = "test:" + (versions.size() + 1);
-        versions.put(newest, KeyWrap.newKey(random));
+        newest++;
+        makeAgain();
+    }
+
+    /** Gives the newest version another secret. */
+    public void makeAgain() {
+        versions.put("test:" + newest, KeyWrap.newKey(random));
     }
 
     @Override
     public Wrapped wrap(byte[] key) {
-        return new Wrapped(newest, HexFormat.of().formatHex(KeyWrap.wrap(version(newest), key, random)));
+        return wrap(key, "test:" + newest);
+    }
+
+    @Override
+    public Wrapped wrap(byte[] key, String name) {
+        return new Wrapped(name, HexFormat.of().formatHex(KeyWrap.wrap(version(name), key, random)));
     }
 
     @Override
     public byte[] unwrap(Wrapped wrapped) {
         return KeyWrap.unwrap(version(wrapped.masterKey()), HexFormat.of().parseHex(wrapped.ciphertext()))
-                .orElseThrow();
+                .filter(key -> unwraps)
+                .orElseThrow(() -> new KeyUnavailableException(wrapped.masterKey() + " does not unwrap."));
     }
 
     private byte[] version(String name) {
-        if (!available) {
+        if (!available || !versions.containsKey(name)) {
             throw new KeyUnavailableException(name + " is away.");
         }
         return versions.get(name);

@@ -67,7 +67,8 @@ class SegmentKeyTest {
         byte[] content = write(1_000_000);
 
         byte[] stored = Files.readAllBytes(path);
-        byte[] key = topicKey.unwrap(Arrays.copyOfRange(stored, 8, 68)).orElseThrow();
+        byte[] key = KeyWrap.unwrap(topicKey.present(), Arrays.copyOfRange(stored, 8, 68))
+                .orElseThrow();
         Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
         cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(new byte[16]));
         assertArrayEquals(content, cipher.doFinal(stored, 72, stored.length - 72));

@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -160,7 +163,7 @@ class EncryptedLogTest {
     void shouldRotateWithoutRewritingSegments() throws IOException {
         logs.append(30, "a");
         Map<Path, String> before = RewrittenLogs.files(logs.log().directory());
-        logs.master.rotate();
+        logs.rotate();
 
         logs.recode();
 
@@ -172,11 +175,78 @@ class EncryptedLogTest {
     }
 
     @Test
+    void shouldWriteNothingAfterARotationThatTheOldKeysOpen() throws IOException {
+        // Given a copy of the key file, and an active segment with room
+        logs.append(1, "a");
+        TopicKey old = TopicKey.read(logs.log().directory(), logs.master);
+
+        // When
+        logs.rotate();
+        logs.recode();
+        logs.append(1, "b");
+
+        // Then
+        List<LogSegment> segments = logs.log().logSegments();
+        assertEquals(2, segments.size());
+        assertNotNull(SegmentKey.read(segments.get(0).logFile(), old));
+        assertThrows(
+                KeyUnavailableException.class,
+                () -> SegmentKey.read(segments.get(1).logFile(), old));
+        logs.master.versions.remove("test:1");
+        assertEquals(List.of("0:a", "1:b"), logs.kill().start().records());
+    }
+
+    @Test
+    void shouldKeepOlderKeysOnlyWhileASegmentNeedsThem() throws IOException {
+        // Given a record under each of three keys, and a fourth key without one
+        for (String key : List.of("a", "b", "c")) {
+            logs.append(1, key);
+            logs.rotate();
+            logs.recode();
+        }
+        assertEquals(3, keyFile().olderKeys().size());
+
+        // When
+        logs.log().truncateTo(1);
+        logs.append(1, "d");
+        logs.recode();
+
+        // Then
+        assertEquals(1, keyFile().olderKeys().size());
+        assertEquals(List.of("0:a", "1:d"), logs.kill().start().records());
+    }
+
+    @Test
+    void shouldChangeNothingWhenARotationIsRepeated() throws IOException {
+        logs.append(1, "a");
+        TopicKeyFile before = keyFile();
+
+        logs.manager.upkeep().keys().ring().rotate();
+        logs.recode();
+
+        assertEquals(before, keyFile());
+        assertFalse(logs.log().encryption().isRotationDue());
+    }
+
+    /** Every release must read these lines. */
+    @Test
+    void shouldKeepTheFirstFormatForALogWithOneKey() throws IOException {
+        Path directory = logs.log().directory();
+
+        assertEquals(
+                "0\ntest:1\n" + keyFile().wrapped().ciphertext() + "\n",
+                Files.readString(directory.resolve(TopicKeyFile.NAME)));
+    }
+
+    private TopicKeyFile keyFile() throws IOException {
+        return TopicKeyFile.read(logs.log().directory()).orElseThrow();
+    }
+
+    @Test
     void shouldGiveANewLogNoKeyThatNeedsAnOldMasterKey() throws IOException {
         logs.append(1, "a");
         logs.manager.asyncDelete(TP);
-        logs.master.rotate();
-        logs.manager.upkeep().keys().ring().refresh();
+        logs.rotate();
 
         assertEquals("test:2", logs.log().encryption().masterKey());
     }

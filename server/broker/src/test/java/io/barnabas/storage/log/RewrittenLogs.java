@@ -71,7 +71,6 @@ public final class RewrittenLogs implements AutoCloseable {
     }
 
     void recode() throws IOException {
-        manager.upkeep().keys().ring().refresh();
         while (rewriter.recode(log())) {
             // One segment each time.
         }
@@ -94,6 +93,19 @@ public final class RewrittenLogs implements AutoCloseable {
     void append(RecordBatchBuilder builder) {
         log().appendAsLeader(builder.build(), 0, AppendContext.CLIENT);
         log().updateHighWatermark(log().logEndOffset());
+    }
+
+    /** Appends one batch to another log, and returns that log. */
+    public UnifiedLog append(UnifiedLog other, String key) {
+        other.appendAsLeader(batch(Compression.NONE, key).build(), 0, AppendContext.CLIENT);
+        other.updateHighWatermark(other.logEndOffset());
+        return other;
+    }
+
+    /** Adds a version to the master key, and takes it into use. */
+    public void rotate() {
+        master.rotate();
+        manager.upkeep().keys().ring().rotate();
     }
 
     public void append(int batches, String... keys) {

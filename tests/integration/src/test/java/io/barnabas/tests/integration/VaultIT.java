@@ -108,14 +108,53 @@ class VaultIT {
         assertTrue(dump.said("payload: " + MARK + 0), dump::transcript);
     }
 
-    private void rotateAndRetireTheOldKey() throws Exception {
+    @Test
+    void shouldSaveTheKeysInMemoryWhenTheTransitKeyWasMadeAgain() throws Exception {
+        // Given
+        createTopic(ORDERS);
+        produce(ORDERS);
+
         // When
+        vault("write", "transit/keys/kafka/config", "deletion_allowed=true");
+        vault("delete", "transit/keys/kafka");
+        vault("write", "-f", "transit/keys/kafka");
+        createTopic("later");
+
+        // Then
+        Await.until("the broker names the problem", LIMIT, () -> String.valueOf(
+                        describe("later").masterKeyProblem())
+                .contains("may have been made again"));
+
+        // When
+        try (WireClient client = new WireClient(cluster.brokerPort, "test")) {
+            RewrapKeysResponseData answer = client.ask(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
+            assertTrue(answer.oldKeyProblem().contains("may have been made again"), answer::toString);
+        }
+        produce("later");
+        KeyedCluster.expect(
+                0,
+                Installation.run(work, "kafka-encryption.sh", "--bootstrap-server", cluster.bootstrap(), "--rotate"));
+        cluster.broker().killHard();
+        cluster.startBroker(settings());
+
+        // Then
+        assertReadable(ORDERS);
+        assertReadable("later");
+    }
+
+    private void rotateAndRetireTheOldKey() throws Exception {
+        // When Vault has a newer version, then a new topic still gets the one in use
         vault("write", "-f", "transit/keys/kafka/rotate");
+        createTopic("between");
+        awaitReplica("between", replica -> replica.masterKey().equals(FIRST_KEY));
+
+        // When
         try (WireClient client = new WireClient(cluster.brokerPort, "test")) {
             RewrapKeysResponseData answer = client.ask(new RewrapKeysRequestData(), 0, new RewrapKeysResponseData());
             assertEquals(SECOND_KEY, answer.masterKey(), answer::toString);
         }
         awaitReplica(ORDERS, replica -> replica.settled() && replica.masterKey().equals(SECOND_KEY));
+        awaitReplica("between", replica -> replica.masterKey().equals(SECOND_KEY));
         vault("write", "transit/keys/kafka/config", "min_decryption_version=2");
         cluster.broker().killHard();
         cluster.startBroker(settings());

@@ -294,9 +294,11 @@ public final class SimBroker {
         logServices
                 .erasures()
                 .load()
+                .thenCompose(nothing -> logServices.encryption().load(coordination.encryptionRules()))
                 .whenComplete((nothing, thrown) -> main.execute(() -> {
                     if (thrown != null) {
-                        startAgainLater("could not read the open erasures: " + thrown.getMessage());
+                        startAgainLater(
+                                "could not read the open erasures or the master key's name: " + thrown.getMessage());
                         return;
                     }
                     try {

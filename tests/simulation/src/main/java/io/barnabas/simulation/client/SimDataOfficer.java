@@ -11,8 +11,9 @@ import io.barnabas.simulation.world.SimNetwork;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
-/** The operator who erases keys and has keys wrapped again. Each request is repeated until it succeeds. */
+/** The operator who erases keys and has keys wrapped again. An erasure is repeated until it succeeds. */
 public final class SimDataOfficer extends SimClient {
     private static final long BACKOFF_MS = 300;
 
@@ -41,10 +42,14 @@ public final class SimDataOfficer extends SimClient {
                 anyBroker(), request, 0, response -> unless(response.errorCode(), again), again);
     }
 
-    public void rewrap(int broker) {
-        Runnable again = () -> later(BACKOFF_MS, () -> rewrap(broker));
+    /** @param answered learns whether the broker has begun the rotation */
+    public void rewrap(int broker, Consumer<Boolean> answered, Runnable unanswered) {
         this.<RewrapKeysResponseData>send(
-                broker, new RewrapKeysRequestData(), 0, response -> unless(response.errorCode(), again), again);
+                broker,
+                new RewrapKeysRequestData(),
+                0,
+                response -> answered.accept(response.errorCode() == Errors.NONE.code()),
+                unanswered);
     }
 
     private static void unless(short errorCode, Runnable again) {

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -48,7 +47,7 @@ public final class SegmentBytes {
         return file.content().getInt(CHECKSUM_AT) == (int) checksum.getValue();
     }
 
-    /** The lines of the key file in a partition's directory: version, master key and wrapped key. Empty without that file. */
+    /** The lines of the key file in a partition's directory: version, master key, wrapped key and older keys. Empty without that file. */
     public static List<String> keyFile(Inode directory) {
         return text(directory.children().get(TopicKeyFile.NAME)).lines().toList();
     }
@@ -61,11 +60,16 @@ public final class SegmentBytes {
     /** The key of an encrypted file. Empty if the key file in its directory does not unwrap it. */
     public static Optional<byte[]> key(Inode file) {
         List<String> lines = keyFile(file.parent());
-        return lines.size() < 3
-                ? Optional.empty()
-                : KeyWrap.unwrap(
-                        HexFormat.of().parseHex(lines.get(2)),
-                        Arrays.copyOfRange(file.content().array(), MAGIC.length, CHECKSUM_AT));
+        if (lines.size() < 3) {
+            return Optional.empty();
+        }
+        byte[] topicKey = SimMasterKey.keyIn(lines.get(2));
+        byte[] wrapped = Arrays.copyOfRange(file.content().array(), MAGIC.length, CHECKSUM_AT);
+        return KeyWrap.unwrap(topicKey, wrapped).or(() -> lines.stream()
+                .skip(3)
+                .flatMap(line -> KeyWrap.unwrap(topicKey, line).stream())
+                .flatMap(older -> KeyWrap.unwrap(older, wrapped).stream())
+                .findFirst());
     }
 
     /** The batches from a position of the plaintext on, up to the first damaged one. An encrypted file without its key has none. */

@@ -2,10 +2,12 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.SegmentBytes;
+import io.barnabas.simulation.disk.SimMasterKey;
 import io.barnabas.simulation.files.Inode;
 import io.barnabas.simulation.files.SimVolume;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.storage.encryption.SegmentKey;
+import io.barnabas.storage.encryption.TopicKeyFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -80,6 +82,9 @@ public final class EncryptionRules {
     }
 
     private void checkWrite(SimBroker broker, Inode file, long position, byte[] bytes) {
+        if (file.name().startsWith(TopicKeyFile.NAME)) {
+            checkKeyFile(broker, file);
+        }
         boolean isSegment = SegmentBytes.isSegment(file);
         boolean encrypted = isSegment && SegmentBytes.isEncrypted(file);
         boolean secret = isAlwaysEncrypted.test(Directories.topic(file.parent()));
@@ -101,6 +106,27 @@ public final class EncryptionRules {
             fail("KeystreamsAreUsedOnce", broker, file, "has the header of " + before.file());
         } else if (position < before.end()) {
             fail("KeystreamsAreUsedOnce", broker, file, "is written at " + position + " again under one key");
+        }
+    }
+
+    /** The file is written under a temporary name, so its directory still has the one before. */
+    private void checkKeyFile(SimBroker broker, Inode file) {
+        String text = SegmentBytes.text(file);
+        List<String> lines = text.lines().toList();
+        if (lines.size() < 3 || !text.endsWith("\n")) {
+            return;
+        }
+        List<String> before = SegmentBytes.keyFile(file.parent());
+        if (!SimMasterKey.isOperators(lines.get(2))) {
+            fail("OperatorHasTheKeys", broker, file, "needs a master key that the operator does not have");
+        } else if (before.size() >= 3 && SimMasterKey.version(lines.get(1)) < SimMasterKey.version(before.get(1))) {
+            fail("OperatorHasTheKeys", broker, file, "goes back to the old master key " + lines.get(1));
+        }
+        if (lines.size() > 3) {
+            count("key files with older keys");
+        }
+        if (lines.size() < before.size() && lines.get(2).equals(before.get(2))) {
+            count("dropped older keys");
         }
     }
 
@@ -153,6 +179,15 @@ public final class EncryptionRules {
             }
         }
         return any;
+    }
+
+    /** Whether a log of the broker needs another master key. */
+    public static boolean needsOtherThan(SimBroker broker, String masterKey) {
+        return broker.disk().directories().stream()
+                .flatMap(directory -> Directories.logs(directory).stream())
+                .filter(log -> log.name().matches(".*-\\d+"))
+                .map(SegmentBytes::keyFile)
+                .anyMatch(lines -> lines.size() > 1 && !lines.get(1).equals(masterKey));
     }
 
     /** Describes the files of a broker that do not match the settings and the newest master key yet. */

@@ -58,7 +58,7 @@ public final class EncryptionHandlers {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return new RewrapKeysResponseData().setMasterKey(encryption.refresh());
+                        return encryption.rotate();
                     } catch (KeyUnavailableException e) {
                         throw new ApiException(Errors.INVALID_CONFIG, e.getMessage());
                     }

@@ -84,14 +84,17 @@ final class LogFile {
         channel = newKey == null ? open : newKey.open(open);
     }
 
-    boolean isEncrypted() {
-        return key != null;
+    SegmentKey key() {
+        return key;
     }
 
     /** Whether the next append may go into this file. An empty one can always {@link #begin} again. */
-    boolean takesAppends(boolean encrypted) {
+    boolean takesAppends(TopicKey topicKey) {
         SegmentKey current = key;
-        return size == 0 || (current == null ? !encrypted : encrypted && current.mayWriteAt(size));
+        return size == 0
+                || (current == null
+                        ? topicKey == null
+                        : topicKey != null && current.isUnder(topicKey) && current.mayWriteAt(size));
     }
 
     /** Prepares an empty file for its first append: with a new key, or without encryption if {@code topicKey} is null. */

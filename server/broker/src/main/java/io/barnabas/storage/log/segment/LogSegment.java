@@ -115,12 +115,20 @@ public final class LogSegment {
     }
 
     public boolean isEncrypted() {
-        return log.isEncrypted();
+        return key() != null;
     }
 
-    /** Whether records may be appended in this form. An encrypted segment takes none after a restart, or after it was shortened. */
-    public boolean takesAppends(boolean encrypted) {
-        return log.takesAppends(encrypted);
+    /** Null if it is not encrypted. */
+    public SegmentKey key() {
+        return log.key();
+    }
+
+    /**
+     * Whether records may be appended under this key, or without encryption if it is null. An encrypted segment takes none after a restart
+     * or a rotation, or after it was shortened.
+     */
+    public boolean takesAppends(TopicKey topicKey) {
+        return log.takesAppends(topicKey);
     }
 
     /** Call before the first append to an empty segment. It gets a new key, or none if {@code topicKey} is null. */
