@@ -104,6 +104,17 @@ groups:
             This is no damage, so do not delete the files. Restore the key file, or the access to Vault: the broker tries again
             every few seconds. To see the reason for each log: bin/kafka-encryption.sh --bootstrap-server HOST:9092 --status
 
+      - alert: KafkaKeyCheckFailed
+        expr: kafka_server_encryption_keycheckfailed > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot unwrap its keys with the master key"
+          description: >-
+            Do not restart it: only its memory may still have the keys. Restore the key file, or the access to Vault. If the
+            master key is lost, provide a new one and use --rotate. To see the reason:
+            bin/kafka-encryption.sh --bootstrap-server HOST:9092 --status
+
       - alert: KafkaEncryptedTopicExposed
         expr: max by (job) (kafka_server_encryption_exposedreplicas) > 0
         for: 1m

@@ -16,6 +16,7 @@ tests:
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 0+60000x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 0+60000x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 2+0x60}
+      - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 3+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 3+0x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 84000000+60000x60}
@@ -51,6 +52,7 @@ tests:
           - {labels: '{alertname="KafkaStoredStateOutdated"}', value: 1}
           - {labels: '{alertname="KafkaBalancerMoveStalled"}', value: 1}
           - {labels: '{alertname="KafkaLogsWithoutKey"}', value: 1}
+          - {labels: '{alertname="KafkaKeyCheckFailed"}', value: 1}
           - {labels: '{alertname="KafkaEncryptedTopicExposed"}', value: 1}
           - {labels: '{alertname="KafkaErasureOpen"}', value: 1}
           - {labels: '{alertname="KafkaLogDirectoryFailed"}', value: 1}
@@ -82,6 +84,7 @@ tests:
       - {series: 'kafka_server_storedstate_agems{job="kafka",instance="b2",state="acls"}', values: 20+0x60}
       - {series: 'kafka_server_balancer_maxstalledms{job="kafka",instance="b2"}', values: 120000+0x60}
       - {series: 'kafka_server_encryption_postponedlogs{job="kafka",instance="b2"}', values: 0+0x60}
+      - {series: 'kafka_server_encryption_keycheckfailed{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_server_encryption_exposedreplicas{job="kafka",instance="b3"}', values: 0+0x60}
       - {series: 'kafka_server_erasure_oldestopenerasurems{job="kafka",instance="b2"}', values: 80000000+60000x60}

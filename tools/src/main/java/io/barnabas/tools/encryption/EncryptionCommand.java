@@ -91,6 +91,8 @@ public final class EncryptionCommand extends AdminTool {
             if (options.status) {
                 status(admin, survey);
                 return SUCCESS;
+            } else if (options.backup != null) {
+                return verify(survey, Path.of(options.backup));
             } else if (options.rotate) {
                 return rotate(admin, survey);
             } else if (options.all) {
@@ -134,6 +136,15 @@ public final class EncryptionCommand extends AdminTool {
         wanted.putAll(ownSettings(admin, survey.anyOfOurs().id(), unreported));
         boolean byDefault = survey.anyOfOurs().answer().encryptsByDefault();
         report.status(survey, topic -> wanted.getOrDefault(topic, byDefault), !options.topics.isEmpty());
+    }
+
+    private int verify(Survey survey, Path backup) throws IOException {
+        Set<String> names = KeyFile.names(backup);
+        out.println(backup + " has the master keys " + String.join(", ", names) + ".");
+        return conclude(
+                Remaining.ofBackup(survey, names),
+                "It has every master key that the brokers need. Old copies of the disks may need older ones.",
+                "It is not proven that this file opens all encrypted records.");
     }
 
     private int changeTopics(Admin admin, int broker) throws ExecutionException, InterruptedException {
@@ -197,8 +208,14 @@ public final class EncryptionCommand extends AdminTool {
         Map<Integer, String> failures = new TreeMap<>();
         for (int broker : asked.keySet()) {
             try {
-                newest.put(broker, asked.get(broker).get().masterKey());
-                out.println("Broker " + broker + " wraps its keys with " + newest.get(broker) + ".");
+                RewrapKeysResponseData answer = asked.get(broker).get();
+                newest.put(broker, answer.masterKey());
+                out.println("Broker " + broker + " wraps its keys with " + answer.masterKey() + ".");
+                if (answer.oldKeyProblem() != null) {
+                    err.println("Warning: broker " + broker + " has lost its previous master key, and needs the new one"
+                            + " from now on. If it has a wrong key file, do not restart it: restore the right one, and"
+                            + " run --rotate again. " + answer.oldKeyProblem());
+                }
             } catch (ExecutionException e) {
                 failures.put(broker, e.getCause().getMessage());
                 err.println("Broker " + broker + " cannot wrap its keys: "
@@ -240,6 +257,10 @@ public final class EncryptionCommand extends AdminTool {
         } finally {
             progress.erase();
         }
+        return conclude(remaining, reached, missed);
+    }
+
+    private int conclude(Remaining remaining, String reached, String missed) {
         if (remaining.sentences().isEmpty()) {
             out.println(reached);
             return SUCCESS;

@@ -29,9 +29,16 @@ final class EncryptionOptions {
 
     @Option(
             names = "--rotate",
-            description = "Have all brokers wrap their keys with the newest master key. It rewrites no records. With"
-                    + " Vault, rotate the key there first.")
+            description = "Have all brokers change to the newest master key, with new keys for new records. It rewrites"
+                    + " no records. With Vault, rotate the key there first.")
     boolean rotate;
+
+    @Option(
+            names = "--verify-backup",
+            paramLabel = "FILE",
+            description = "Check that this copy of the key file has every master key that the brokers need. The exit"
+                    + " code is 2 if that is not proven.")
+    String backup;
 
     @Heading("For --enable and --disable (choose one)")
     @Option(
@@ -82,7 +89,7 @@ final class EncryptionOptions {
 
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
-        given.requireOne("status", "enable", "disable", "rotate", "create-key-file");
+        given.requireOne("status", "enable", "disable", "rotate", "verify-backup", "create-key-file");
         if (newKeyFile == null) {
             given.require("bootstrap-server");
         }
@@ -97,10 +104,10 @@ final class EncryptionOptions {
         if (keyFile != null && !rotate) {
             throw new UsageException("--key-file needs --rotate", "the brokers take the file from server.properties.");
         }
-        for (String action : List.of("status", "create-key-file")) {
+        for (String action : List.of("status", "verify-backup", "create-key-file")) {
             given.exclude(action, "default", "no-wait", "timeout");
         }
-        given.exclude("topic", "rotate", "create-key-file");
+        given.exclude("topic", "rotate", "verify-backup", "create-key-file");
         given.exclude("rotate", "default");
         given.exclude("no-wait", "timeout");
         if (timeoutSeconds < 0) {

@@ -6,6 +6,7 @@ import static io.barnabas.common.Quantities.count;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
 import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.encryption.Survey.Broker;
 import io.barnabas.tools.encryption.Survey.Kind;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The differences between a survey and a goal, and whether it is worth waiting for them. */
 final class Remaining {
@@ -39,14 +41,48 @@ final class Remaining {
     /** Only what needs an operator. */
     static Remaining problems(Survey survey, Predicate<String> encrypted) {
         Remaining remaining = new Remaining();
+        boolean differ = survey.brokers(Kind.BARNABAS).stream()
+                        .map(broker -> broker.answer().masterKey())
+                        .filter(key -> !key.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            String key = broker.answer().masterKey();
             if (broker.answer().masterKeyProblem() != null) {
                 remaining.add(broker, null, ": " + broker.answer().masterKeyProblem(), 0);
+            } else if (differ && !key.isEmpty()) {
+                String text =
+                        " uses " + key + ", and other brokers do not. Give all the same key file, and run --rotate.";
+                remaining.add(broker, null, text, 0);
             }
         }
-        survey.replicas()
-                .forEach(each -> remaining.addTrouble(
-                        each, encrypted.test(each.partition().topic())));
+        for (Replica replica : survey.replicas()) {
+            if (!remaining.addTrouble(
+                            replica, encrypted.test(replica.partition().topic()))
+                    && replica.log() != null
+                    && !replica.broker().answer().rotating()) {
+                remaining.addLeftOut(replica, replica.broker().answer().masterKey());
+            }
+        }
+        return remaining;
+    }
+
+    /** The goal is that no broker needs another master key than these. */
+    static Remaining ofBackup(Survey survey, Set<String> names) {
+        Remaining remaining = new Remaining();
+        remaining.addUnreachable(survey);
+        for (Broker broker : survey.brokers(Kind.BARNABAS)) {
+            Stream.of(
+                            Stream.of(broker.answer().masterKey()),
+                            broker.answer().replicas().stream().map(EncryptedReplica::masterKey),
+                            broker.answer().strayKeys().stream().map(StrayKey::masterKey))
+                    .flatMap(keys -> keys)
+                    .filter(key -> !key.isEmpty() && !names.contains(key))
+                    .forEach(key -> remaining.add(broker, null, " needs " + key + ", which the file lacks.", 0));
+            remaining.addFailedCheck(broker);
+        }
+        survey.replicas().forEach(replica -> remaining.addTrouble(replica, false));
         return remaining;
     }
 
@@ -111,6 +147,13 @@ final class Remaining {
                     remaining.add(broker, null, text, STRAY_PATIENCE);
                 }
             }
+            if (key != null) {
+                remaining.addFailedCheck(broker);
+            }
+            if (broker.answer().rotating()) {
+                boolean stuck = broker.answer().masterKeyProblem() != null;
+                remaining.add(broker, null, " has not wrapped all its keys yet.", stuck ? 0 : DELAY_PATIENCE);
+            }
             if (key == null
                     && (broker.answer().marked() || !broker.answer().masterKey().isEmpty())) {
                 remaining.add(
@@ -136,18 +179,39 @@ final class Remaining {
             }
         }
         for (Replica replica : survey.replicas()) {
-            EncryptedReplica log = replica.log();
-            String key = newest.get(replica.broker().id());
-            // An offline log may have a key that its broker could not even read.
-            boolean safe = log != null
-                    && (log.masterKey().isEmpty()
-                            ? !log.offline()
-                            : log.masterKey().equals(key));
-            if (!safe && !remaining.addTrouble(replica, false) && log != null && key != null) {
-                remaining.addWork(replica, " still needs " + log.masterKey() + ".", 0);
-            }
+            remaining.addOldKey(replica, newest.get(replica.broker().id()));
         }
         return remaining;
+    }
+
+    /** @param key the broker's new master key; null if it has none */
+    private void addOldKey(Replica replica, String key) {
+        EncryptedReplica log = replica.log();
+        // An offline log may have a key that its broker could not even read.
+        boolean safe = log != null
+                && (log.masterKey().isEmpty() ? !log.offline() : log.masterKey().equals(key));
+        if (!safe && !addTrouble(replica, false) && log != null && key != null) {
+            if (replica.broker().answer().rotating()) {
+                addWork(replica, " still needs " + log.masterKey() + ".", 0);
+            } else {
+                addLeftOut(replica, key);
+            }
+        }
+    }
+
+    /** A broker that restarts does not continue a rotation. */
+    private void addLeftOut(Replica replica, String masterKey) {
+        String key = replica.log().masterKey();
+        if (!key.isEmpty() && !key.equals(masterKey)) {
+            add(replica.broker(), replica, " still needs " + key + ". To finish the rotation, run --rotate.", 0);
+        }
+    }
+
+    private void addFailedCheck(Broker broker) {
+        String problem = broker.answer().masterKeyProblem();
+        if (problem != null && !problem.equals(Keyring.NO_MASTER_KEY)) {
+            add(broker, null, ": " + problem, PROBLEM_PATIENCE);
+        }
     }
 
     /** Also those without a replica that this client may see. */

@@ -245,12 +245,80 @@ class EncryptionCommandTest {
     @Test
     void shouldReleaseTheOldMasterKeyWhenAllKeysAreWrappedAgain() {
         then(encrypted("file:old"));
-        then(encrypted("file:old"));
+        then(encrypted("file:old")).setRotating(true);
         then(encrypted("file:new"));
 
         assertEquals(0, run("--rotate"));
 
         assertPrinted("Left: 1 replica...\nNo broker needs an older master key.");
+    }
+
+    @Test
+    void shouldWaitForARotationThatKeepsTheNameAndWarnOfALostKey() {
+        cluster.serve(ApiKeys.REWRAP_KEYS, (broker, request) -> new RewrapKeysResponseData()
+                .setMasterKey("file:old")
+                .setOldKeyProblem(broker == 1 ? "It was made again." : null));
+        then(encrypted("file:old"));
+        then(encrypted("file:old")).setRotating(true);
+        then(encrypted("file:old"));
+
+        assertEquals(0, run("--rotate"));
+
+        assertPrinted("Waiting for the brokers...\nNo broker needs an older master key.");
+        assertPrinted("Warning: broker 1 has lost its previous master key");
+    }
+
+    @Test
+    void shouldNotFinishARotationWhileABrokerCannotUnwrapItsKeys() {
+        then(encrypted("file:new")).setMasterKeyProblem("A stored key cannot be unwrapped.");
+
+        assertEquals(2, run("--rotate"));
+
+        assertPrinted("Left:\n  Broker 1: A stored key cannot be unwrapped.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--rotate, 2", "--status, 0"})
+    void shouldNameALogThatARestartHasLeftOutOfARotation(String words, int exitCode) {
+        then(encrypted("file:old")).setMasterKey("file:new");
+
+        assertEquals(exitCode, run(words));
+
+        assertPrinted("orders-0: Broker 1 still needs file:old. To finish the rotation, run --rotate.");
+    }
+
+    @Test
+    void shouldNameBrokersThatUseDifferentMasterKeys() {
+        then(encrypted("file:wrong")).setMasterKey("file:wrong");
+
+        assertEquals(0, run("--status"));
+
+        assertPrinted("Broker 1 uses file:wrong, and other brokers do not.");
+    }
+
+    @Test
+    void shouldAcceptOnlyABackupThatHasEveryKey(@TempDir Path folder) throws IOException {
+        // Given a file from before the last rotation, whose comments claim more
+        Path file = folder.resolve("master.key");
+        String old = KeyFile.create(file);
+        String outdated = Files.readString(file);
+        String key = KeyFile.addKey(file);
+        Path backup = Files.writeString(folder.resolve("backup.key"), outdated + "# " + key + "\n");
+        second.setMasterKey(old);
+        DescribeEncryptionResponseData first = then(encrypted(key)).setMasterKey(old);
+
+        // When, then
+        assertEquals(0, run("--verify-backup " + file));
+        assertEquals(2, run("--verify-backup " + backup));
+        assertPrinted("Left:\n  Broker 1 needs " + key + ", which the file lacks.\n\nIt is not proven");
+        assertEquals(1, run("--verify-backup " + folder.resolve("missing.key")));
+
+        first.setStrayKeys(List.of(new StrayKey().setPath("/a").setMasterKey("file:older")));
+        assertEquals(2, run("--verify-backup " + file));
+
+        first.setStrayKeys(List.of());
+        cluster.addPartition("logs", 4);
+        assertEquals(2, run("--verify-backup " + file));
     }
 
     @ParameterizedTest

@@ -82,10 +82,11 @@ final class EncryptionProblems {
         // Most clusters have no master key, and need none.
         if (answer.masterKeyProblem() != null && !answer.masterKeyProblem().equals(Keyring.NO_MASTER_KEY)) {
             problems.add(new Problem(
-                    false,
+                    true,
                     "Broker " + id + " cannot use its master key",
-                    answer.masterKeyProblem() + " Open logs continue to work. New encrypted topics need the key, and"
-                            + " so does the next start of the broker.",
+                    answer.masterKeyProblem() + " Do not restart the broker: its open logs continue to work, with the"
+                            + " keys in its memory. Restore the master key. If it is lost, provide a new one and run"
+                            + " kafka-encryption.sh --rotate.",
                     status));
         }
         return problems;

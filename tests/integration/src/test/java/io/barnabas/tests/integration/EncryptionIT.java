@@ -279,8 +279,12 @@ class EncryptionIT {
                 "Keep the old master key");
         cluster.start(2, BARNABAS);
         admin.awaitBrokers(1, 2);
+        expect(0, encryption("--status"), "Broker 2 uses " + KeyedCluster.keyName(oldKeys));
         expect(0, encryption("--rotate"), "No broker needs an older master key");
         Files.writeString(cluster.keyFile, Files.readString(cluster.keyFile).replace(oldKeys, ""));
+        Path outdated = Files.writeString(work.resolve("outdated.key"), oldKeys);
+        expect(2, encryption("--verify-backup " + outdated), "which the file lacks");
+        expect(0, encryption("--verify-backup " + cluster.keyFile), "It has every master key");
 
         // Then. The next test starts a broker without the old key.
         String newKey = KeyedCluster.keyName(Files.readString(cluster.keyFile));
