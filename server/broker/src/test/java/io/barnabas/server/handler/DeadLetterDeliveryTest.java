@@ -1,6 +1,8 @@
 package io.barnabas.server.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
@@ -13,6 +15,7 @@ import io.barnabas.common.record.Records;
 import io.barnabas.coordinator.share.DeliveryState;
 import io.barnabas.coordinator.share.StateBatch;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.partition.share.GivenUp;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.network.SocketServerTest;
 import io.barnabas.storage.log.FetchIsolation;
@@ -22,6 +25,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -156,5 +161,30 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
                     .alter(ConfigEntity.topic("t"), stored -> Map.of(DeadLetterConfigs.GROUP_ENABLE, "true"))
                     .join();
         }
+    }
+
+    @Test
+    void shouldHoldTheDeadLettersOfAnEncryptedTopicUntilTheirTopicIsEncrypted() throws IOException {
+        useDeadLetters("dlq.t", false, Map.of());
+        broker.cluster
+                .alter(ConfigEntity.topic("t"), stored -> Map.of("barnabas.encryption", "true"))
+                .join();
+        produce(1);
+        a.fetch(500);
+
+        a.acknowledge(0, 0, REJECT);
+        CompletableFuture<Integer> attempt =
+                deadLetterWriter.write("g", broker.replicaManager.partition("t", 0), List.of(new GivenUp(0, 1, true)));
+
+        String warning = assertThrows(CompletionException.class, attempt::join).getMessage();
+        assertTrue(warning.contains("kafka-encryption.sh --enable --topic dlq.t"), warning);
+        assertEquals(0, deadLetterWrites.get());
+        broker.cluster
+                .alter(
+                        ConfigEntity.topic("dlq.t"),
+                        stored -> Map.of(DeadLetterConfigs.GROUP_ENABLE, "true", "barnabas.encryption", "true"))
+                .join();
+        awaitStartOffset(1);
+        assertEquals(1, deadLetters().size());
     }
 }

@@ -76,6 +76,7 @@ abstract class ShareDeliveryFixture {
     final AtomicInteger deadLetterWrites = new AtomicInteger();
     TestBroker broker;
     ShareStateStore store;
+    DeadLetterWriter deadLetterWriter;
     Map<ApiKeys, RequestHandler<?>> handlers;
     Uuid topicId;
     ShareKey key;
@@ -135,7 +136,7 @@ abstract class ShareDeliveryFixture {
                     return write.outcome();
                 });
         DeliveryMetrics counters = new DeliveryMetrics(metrics);
-        DeadLetterWriter deadLetters = new DeadLetterWriter(
+        deadLetterWriter = new DeadLetterWriter(
                 new DeadLetterTopics(
                         () -> KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
                         broker.metadataCache,
@@ -152,7 +153,7 @@ abstract class ShareDeliveryFixture {
                 loop,
                 Time.SYSTEM);
         DeliveryServices services = new DeliveryServices(
-                holding, broker.features.groupConfigs(), Time.SYSTEM, loop, loop, deadLetters, counters);
+                holding, broker.features.groupConfigs(), Time.SYSTEM, loop, loop, deadLetterWriter, counters);
         DeliveryRequests requests = new DeliveryRequests(
                 broker.features.clusterFeatures(),
                 broker.replicaManager,

@@ -36,7 +36,7 @@ public final class DeadLetterTopics {
      * @param copiesRecords whether dead letters have the key and the value of their record
      * @param maxBatchBytes without compression
      */
-    record Target(String topic, boolean copiesRecords, boolean isCompacted, int maxBatchBytes) {}
+    record Target(String topic, boolean copiesRecords, boolean isCompacted, boolean isEncrypted, int maxBatchBytes) {}
 
     public DeadLetterTopics(Supplier<KafkaConfig> config, MetadataCache metadata, ConfigStore store) {
         this.config = config;
@@ -88,7 +88,7 @@ public final class DeadLetterTopics {
                             ? "it does not exist"
                             : "it lacks " + DeadLetterConfigs.GROUP_ENABLE + "=true");
         }
-        LogConfig log = LogConfig.of(config.get().topicConfigDefaults()).withOverrides(overrides);
+        LogConfig log = logConfig(overrides);
         if (log.compact() && !copiesRecords) {
             throw unusable(
                     topic,
@@ -96,12 +96,29 @@ public final class DeadLetterTopics {
         }
         int maxBytes = Math.min(MAX_BATCH_BYTES, Math.min(log.maxMessageBytes(), log.segmentBytes()));
         // The topic may compress the batch, which makes random data a little larger.
-        return new Target(topic, copiesRecords, log.compact(), maxBytes - maxBytes / 64);
+        return new Target(topic, copiesRecords, log.compact(), log.encrypted(), maxBytes - maxBytes / 64);
     }
 
-    CompletableFuture<Boolean> takesDeadLetters(String topic) {
-        return store.read(ConfigEntity.topic(topic))
-                .thenApply(overrides -> isTrue(overrides.get(DeadLetterConfigs.GROUP_ENABLE)));
+    /**
+     * Checks that the letters of a topic may go to the target.
+     *
+     * @return whether the source takes dead letters itself; fails with INVALID_CONFIG if its records would leave encryption
+     */
+    CompletableFuture<Boolean> checkSource(String source, Target target) {
+        return store.read(ConfigEntity.topic(source)).thenApply(overrides -> {
+            // A letter has the record's headers even without its key and value.
+            if (!target.isEncrypted() && logConfig(overrides).encrypted()) {
+                throw unusable(
+                        target.topic(),
+                        "it is not encrypted, but '" + source + "' is. Run kafka-encryption.sh --enable --topic "
+                                + target.topic());
+            }
+            return isTrue(overrides.get(DeadLetterConfigs.GROUP_ENABLE));
+        });
+    }
+
+    private LogConfig logConfig(Map<String, String> overrides) {
+        return LogConfig.of(config.get().topicConfigDefaults()).withOverrides(overrides);
     }
 
     private static boolean isTrue(String value) {

@@ -93,10 +93,10 @@ public final class DeadLetterWriter implements AutoCloseable {
 
     private CompletableFuture<Integer> write(String groupId, Partition source, List<GivenUp> records, String topic) {
         return topics.resolve(topic, groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_COPY_RECORD), levels.get())
-                .thenCombine(
-                        topics.takesDeadLetters(source.topicPartition().topic()),
-                        (target, mayLoop) ->
-                                new DeadLetterBatch(groupId, source, mayLoop, target, records, time.milliseconds()))
+                .thenCompose(
+                        target -> topics.checkSource(source.topicPartition().topic(), target)
+                                .thenApply(mayLoop -> new DeadLetterBatch(
+                                        groupId, source, mayLoop, target, records, time.milliseconds())))
                 .thenComposeAsync(
                         batch -> send(batch, topic, source.topicPartition().partition()), background);
     }
