@@ -204,7 +204,10 @@ public final class BrokerConfigs {
     private DescribedConfig describeTopicKey(ConfigKey<?> key, String override, String brokerValue) {
         List<Synonym> synonyms = new ArrayList<>();
         String value = brokerValue;
-        if (override != null) {
+        boolean isOverruled = key.equals(EncryptedTopicConfigs.ENCRYPTION)
+                && effective.get(MasterKeyConfigs.REQUIRED)
+                && !Boolean.parseBoolean(String.valueOf(override).trim());
+        if (override != null && !isOverruled) {
             value = key.type().format(key.type().parse(key.name(), override));
             synonyms.add(new Synonym(key.name(), value, ConfigSource.DYNAMIC_TOPIC_CONFIG));
         }

@@ -34,6 +34,10 @@ public final class ConfigChanges {
             KafkaConfig config, String topic, Map<String, String> current, List<ConfigOp> ops) {
         throwIfMalformed(ops);
         throwIfNotTopic(topic);
+        // Without its own setting, a topic follows the default.
+        ops.stream()
+                .filter(op -> op.type() != ConfigOp.Type.DELETE)
+                .forEach(op -> TopicConfigs.throwIfEndsEncryption(config, op.name(), op.value()));
         return withPrefixedErrors("TOPIC", topic, () -> {
             Map<String, String> changed = apply(TopicConfigDef.DEF, current, ops);
             TopicConfigs.throwIfInvalid(config, changed);
@@ -48,6 +52,7 @@ public final class ConfigChanges {
     public static Map<String, String> replaceTopic(KafkaConfig config, String topic, Map<String, String> replacement) {
         throwIfNull(replacement);
         throwIfNotTopic(topic);
+        replacement.forEach((name, value) -> TopicConfigs.throwIfEndsEncryption(config, name, value));
         return withPrefixedErrors("TOPIC", topic, () -> {
             TopicConfigs.throwIfInvalid(config, replacement);
             TopicConfigs.throwIfWithoutRegistry(config, replacement);
@@ -83,6 +88,8 @@ public final class ConfigChanges {
             BrokerConfigs brokers, int brokerId, String resourceName, Map<String, String> current, List<ConfigOp> ops) {
         throwIfMalformed(ops);
         boolean perBroker = isPerBroker(brokerId, resourceName);
+        ops.forEach(op -> TopicConfigs.throwIfEndsEncryption(
+                brokers.effective(), op.name(), op.type() == ConfigOp.Type.DELETE ? null : op.value()));
         return withPrefixedErrors("BROKER", resourceName, () -> {
             Map<String, String> changed = apply(BrokerConfigDef.DEF, current, ops);
             Set<String> touched = new HashSet<>();
@@ -97,6 +104,7 @@ public final class ConfigChanges {
             BrokerConfigs brokers, int brokerId, String resourceName, Map<String, String> replacement) {
         throwIfNull(replacement);
         boolean perBroker = isPerBroker(brokerId, resourceName);
+        replacement.forEach((name, value) -> TopicConfigs.throwIfEndsEncryption(brokers.effective(), name, value));
         BrokerChangeRules.throwIfInvalid(brokers, replacement, replacement.keySet(), perBroker);
         return Map.copyOf(replacement);
     }

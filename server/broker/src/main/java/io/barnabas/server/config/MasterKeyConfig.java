@@ -1,6 +1,7 @@
 package io.barnabas.server.config;
 
 import static io.barnabas.server.config.keys.MasterKeyConfigs.KEY_FILE;
+import static io.barnabas.server.config.keys.MasterKeyConfigs.REQUIRED;
 import static io.barnabas.server.config.keys.MasterKeyConfigs.VAULT_KEY;
 import static io.barnabas.server.config.keys.MasterKeyConfigs.VAULT_MOUNT;
 import static io.barnabas.server.config.keys.MasterKeyConfigs.VAULT_NAMESPACE;
@@ -53,6 +54,9 @@ public record MasterKeyConfig(Optional<Path> keyFile, Optional<Vault> vault) {
      * @throws ConfigException if they are incomplete or contradict each other
      */
     public static MasterKeyConfig of(KafkaConfig config) {
+        if (config.get(REQUIRED) && config.get(VAULT_URL).isEmpty()) {
+            require(config, KEY_FILE, REQUIRED.name());
+        }
         Optional<Path> keyFile =
                 config.get(KEY_FILE).isEmpty() ? Optional.empty() : Optional.of(secretFile(config, KEY_FILE));
         if (!config.get(VAULT_URL).isEmpty()) {

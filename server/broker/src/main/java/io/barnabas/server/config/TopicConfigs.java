@@ -8,6 +8,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.storage.log.LogConfigKeys;
@@ -44,7 +45,10 @@ public final class TopicConfigs {
         putTimestampLimit(defaults, "message.timestamp.before.max.ms");
         putTimestampLimit(defaults, "message.timestamp.after.max.ms");
         defaults.put("message.format.version", messageFormatVersion(config));
-        if (config.isSet(EncryptedTopicConfigs.ENCRYPTION)) {
+        if (config.get(MasterKeyConfigs.REQUIRED)) {
+            defaults.put(LogConfigKeys.ENCRYPTION, "true");
+            defaults.put(LogConfigKeys.ENCRYPTION_REQUIRED, "true");
+        } else if (config.isSet(EncryptedTopicConfigs.ENCRYPTION)) {
             defaults.put(LogConfigKeys.ENCRYPTION, config.originals().get(LogConfigKeys.ENCRYPTION));
         }
         return defaults;
@@ -84,6 +88,7 @@ public final class TopicConfigs {
             throw new ApiException(
                     Errors.INVALID_CONFIG, "Null value not supported for topic configs: " + String.join(",", nulls));
         }
+        overrides.forEach((name, value) -> throwIfEndsEncryption(config, name, value));
         try {
             throwIfInvalid(config, overrides);
             throwIfWithoutRegistry(config, overrides);
@@ -130,6 +135,22 @@ public final class TopicConfigs {
             throw new ApiException(
                     Errors.INVALID_CONFIG,
                     "Schema ids can be validated only if all brokers have the setting " + SchemaConfigs.URL);
+        }
+    }
+
+    /**
+     * Refuses a requested setting that turns off required encryption. The logs would ignore it.
+     *
+     * @param value null removes the setting
+     */
+    static void throwIfEndsEncryption(KafkaConfig config, String name, String value) {
+        if (name.equals(LogConfigKeys.ENCRYPTION)
+                && config.get(MasterKeyConfigs.REQUIRED)
+                && (value == null || !Boolean.parseBoolean(value.trim()))) {
+            throw new ApiException(
+                    Errors.POLICY_VIOLATION,
+                    "Encryption cannot be turned off, because the brokers have " + MasterKeyConfigs.REQUIRED.name()
+                            + "=true in server.properties.");
         }
     }
 

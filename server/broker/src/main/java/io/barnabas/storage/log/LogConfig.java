@@ -73,7 +73,8 @@ public final class LogConfig {
         deleteRetentionMs = longValue(LogConfigKeys.DELETE_RETENTION_MS, DAY_MS);
         minInSyncReplicas = intValue(LogConfigKeys.MIN_IN_SYNC_REPLICAS, 1);
         uncleanLeaderElectionEnable = booleanValue(LogConfigKeys.UNCLEAN_LEADER_ELECTION_ENABLE, false);
-        encrypted = booleanValue(LogConfigKeys.ENCRYPTION, false);
+        encrypted = booleanValue(LogConfigKeys.ENCRYPTION, false)
+                || Boolean.parseBoolean(defaults.get(LogConfigKeys.ENCRYPTION_REQUIRED));
         preallocate = booleanValue(LogConfigKeys.PREALLOCATE, false) && !encrypted;
         messageDownconversionEnable = booleanValue(LogConfigKeys.MESSAGE_DOWNCONVERSION_ENABLE, true);
         compressionType = stringValue(LogConfigKeys.COMPRESSION_TYPE, "producer");

@@ -7,6 +7,8 @@ public final class LogConfigKeys {
     public static final String DELETE_RETENTION_MS = "delete.retention.ms";
     /** Not a key of Apache Kafka. */
     public static final String ENCRYPTION = "barnabas.encryption";
+    /** Only the broker's defaults can have it. It overrules a topic's {@link #ENCRYPTION}. */
+    public static final String ENCRYPTION_REQUIRED = "barnabas.encryption.required";
 
     public static final String FILE_DELETE_DELAY_MS = "file.delete.delay.ms";
     public static final String FLUSH_MESSAGES = "flush.messages";

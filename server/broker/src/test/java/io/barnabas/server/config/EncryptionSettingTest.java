@@ -14,14 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** {@code barnabas.encryption} as a setting of topics, and as their default. */
 class EncryptionSettingTest {
     private static final String KEY = "barnabas.encryption";
+    private static final String REQUIRED = "barnabas.encryption.required";
     private static final Map<String, String> ON = Map.of(KEY, "true");
     private static final Map<String, String> OFF = Map.of(KEY, "false");
 
     private final BrokerConfigs plain = BrokerConfigs.of(config("broker.id=0"));
+    private final BrokerConfigs required = BrokerConfigs.of(
+            plain.effective().with(Map.of(REQUIRED, "true", "barnabas.encryption.key.file", "master.key")));
 
     @Test
     void shouldEncryptTopicsByDefaultUnlessTheyOverrideIt() {
@@ -74,5 +78,48 @@ class EncryptionSettingTest {
         assertEquals("true", stored.effective().topicConfigDefaults().get(KEY));
         assertEquals(4, messages.size());
         messages.forEach(message -> assertTrue(message.contains("kafka-encryption.sh"), message));
+    }
+
+    @Test
+    void shouldEncryptEveryTopicIfThatIsRequiredWhateverZooKeeperHas() {
+        Map<String, String> written = Map.of(KEY, "false", REQUIRED, "false");
+
+        BrokerConfigs configs = required.withStoredOverrides(written, written, ignored -> {});
+
+        LogConfig defaults = LogConfig.of(configs.effective().topicConfigDefaults());
+        assertTrue(defaults.encrypted());
+        assertTrue(defaults.withOverrides(Map.of()).encrypted());
+        assertTrue(defaults.withOverrides(written).encrypted());
+        assertTrue(describe(configs, written).orElseThrow().startsWith("true "));
+    }
+
+    @Test
+    void shouldRefuseEveryRequestThatTurnsOffRequiredEncryption() {
+        KafkaConfig config = required.effective();
+        List<ConfigOp> off = List.of(new ConfigOp(KEY, ConfigOp.Type.SET, "false"));
+        List<ConfigOp> delete = List.of(new ConfigOp(KEY, ConfigOp.Type.DELETE, null));
+
+        for (Executable request : List.<Executable>of(
+                () -> TopicConfigs.validate(config, OFF),
+                () -> ConfigChanges.replaceTopic(config, "t", OFF),
+                () -> ConfigChanges.alterTopic(config, "t", OFF, off),
+                () -> ConfigChanges.replaceBroker(required, 0, "", OFF),
+                () -> ConfigChanges.alterBroker(required, 0, "", ON, off),
+                () -> ConfigChanges.alterBroker(required, 0, "", ON, delete),
+                () -> ConfigChanges.replaceBroker(required, 0, "", Map.of(REQUIRED, "false")),
+                () -> ConfigChanges.replaceTopic(config, "t", Map.of(REQUIRED, "false")))) {
+            String message = assertThrows(ApiException.class, request).getMessage();
+            assertTrue(message.contains(REQUIRED), message);
+        }
+
+        assertEquals(Map.of(), ConfigChanges.alterTopic(config, "t", OFF, delete));
+        assertEquals(ON, ConfigChanges.replaceTopic(config, "t", ON));
+        assertEquals(Map.of(), ConfigChanges.replaceBroker(required, 0, "", Map.of()));
+    }
+
+    @Test
+    void shouldNotStartIfEncryptionIsRequiredWithoutAMasterKey() {
+        assertEquals(List.of(), required.effective().refusals());
+        assertTrue(config(REQUIRED + "=true").refusals().toString().contains("barnabas.encryption.key.file"));
     }
 }

@@ -6,6 +6,7 @@ import static io.barnabas.common.config.Importance.LOW;
 import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.storage.log.LogConfigKeys;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,6 +19,11 @@ public final class MasterKeyConfigs {
             "",
             MEDIUM,
             "The file with the master keys of encrypted topics. It must be outside the log directories.");
+    public static final ConfigKey<Boolean> REQUIRED = bool(
+            LogConfigKeys.ENCRYPTION_REQUIRED,
+            false,
+            MEDIUM,
+            "Encrypt all topics on this broker whatever their settings say, and refuse requests that turn encryption off.");
     public static final ConfigKey<String> VAULT_URL = string(
             VAULT_PREFIX + "url",
             "",
@@ -40,6 +46,7 @@ public final class MasterKeyConfigs {
     static final List<ConfigKey<?>> KEYS = Stream.<ConfigKey<?>>concat(
                     Stream.of(
                             KEY_FILE,
+                            REQUIRED,
                             VAULT_URL,
                             VAULT_KEY,
                             VAULT_MOUNT,
@@ -51,8 +58,8 @@ public final class MasterKeyConfigs {
 
     private MasterKeyConfigs() {}
 
-    /** Only server.properties may have these. A client that could change them would get the token, or have keys wrapped with its own. */
+    /** Only server.properties may have these. A client that could change them would get the token, wrap keys with its own, or end encryption. */
     public static boolean has(String name) {
-        return name.equals(KEY_FILE.name()) || name.startsWith(VAULT_PREFIX);
+        return name.equals(KEY_FILE.name()) || name.equals(REQUIRED.name()) || name.startsWith(VAULT_PREFIX);
     }
 }
