@@ -86,7 +86,7 @@ final class LeaderElection implements Action {
                 Section.BROKERS.path(),
                 confirming -> {
                     requirePermission(confirming);
-                    return elect(List.copyOf(possible.keySet()));
+                    return elect(List.copyOf(possible.keySet()), confirming);
                 });
     }
 
@@ -95,7 +95,7 @@ final class LeaderElection implements Action {
                 user, ApiKeys.ELECT_LEADERS, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    private List<String> elect(List<TopicPartition> partitions) {
+    private List<String> elect(List<TopicPartition> partitions, User user) {
         List<String> problems = new ArrayList<>();
         for (int from = 0; from < partitions.size(); from += MAX_IN_REQUEST) {
             int to = Math.min(partitions.size(), from + MAX_IN_REQUEST);
@@ -115,10 +115,15 @@ final class LeaderElection implements Action {
             response.replicaElectionResults().forEach(topic -> topic.partitionResult().stream()
                     .filter(result -> result.errorCode() != Errors.NONE.code()
                             && result.errorCode() != Errors.ELECTION_NOT_NEEDED.code())
-                    .forEach(result -> problems.add(topic.topic() + " " + result.partitionId() + " has no new leader. "
-                            + Errors.forCode(result.errorCode()).message())));
+                    .forEach(result ->
+                            problems.add(name(topic.topic(), result.partitionId(), user) + " has no new leader. "
+                                    + Errors.forCode(result.errorCode()).message())));
         }
         return problems;
+    }
+
+    private static String name(String topic, int partition, User user) {
+        return user.maySeeTopic(topic) ? topic + " " + partition : "A partition of a topic that you may not describe";
     }
 
     private static ElectLeadersRequestData request(List<TopicPartition> partitions) {

@@ -49,8 +49,8 @@ final class OffsetReset implements Action {
     public Plan plan(Request request, User user) {
         String group = request.parameter("group");
         require(user, ResourceType.GROUP, group);
-        requireNoMembers(group);
-        Map<TopicPartition, Long> committed = committed(group, request);
+        requireNoMembers(group, user);
+        Map<TopicPartition, Long> committed = committed(group, request, user);
         requireTopics(user, committed);
         Map<TopicPartition, Long> targets = targets(committed, request);
         Map<TopicPartition, Long> changes = new TreeMap<>();
@@ -103,7 +103,7 @@ final class OffsetReset implements Action {
                 .forEach(topic -> require(user, ResourceType.TOPIC, topic));
     }
 
-    private void requireNoMembers(String group) {
+    private void requireNoMembers(String group, User user) {
         GroupDescription described = groups.describe(List.of(group)).get(group);
         if (described == null) {
             throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
@@ -113,16 +113,19 @@ final class OffsetReset implements Action {
                     "The console cannot reset the offsets of a share group. Use kafka-share-groups.sh.");
         }
         if (!described.members().isEmpty()) {
+            GroupDescription.Member first = described.members().get(0);
             throw new ActionException("The group has "
                     + Format.count(described.members().size(), "member")
-                    + ", and would overwrite the new offsets. Stop its members first. One of them is "
-                    + described.members().get(0).clientId() + " on "
-                    + described.members().get(0).host() + ".");
+                    + ", and would overwrite the new offsets. Stop its members first."
+                    + (described.showsMembers(tp -> user.maySeeTopic(tp.topic()))
+                            ? " One of them is " + first.clientId() + " on " + first.host() + "."
+                            : ""));
         }
     }
 
-    /** The offsets that the request is about, of partitions that exist. */
-    private Map<TopicPartition, Long> committed(String group, Request request) {
+    /** The offsets that the request is about, of partitions that exist and that the user may describe. */
+    private Map<TopicPartition, Long> committed(String group, Request request, User user) {
+        Map<String, Boolean> visible = new HashMap<>();
         String topic = request.parameter("topic");
         String partition = request.parameter("partition");
         Map<TopicPartition, Long> committed = new TreeMap<>();
@@ -130,7 +133,8 @@ final class OffsetReset implements Action {
             TopicPartition tp = offset.partition();
             if ((topic.isEmpty() || tp.topic().equals(topic))
                     && (partition.isEmpty() || Integer.toString(tp.partition()).equals(partition))
-                    && groups.exists(tp)) {
+                    && groups.exists(tp)
+                    && visible.computeIfAbsent(tp.topic(), user::maySeeTopic)) {
                 committed.put(tp, offset.committed());
             }
         }

@@ -119,6 +119,12 @@ final class TopicCreation implements Action {
         if (result.errorCode() == Errors.REQUEST_TIMED_OUT.code()) {
             throw new ActionException("The topic exists, but some of its partitions have no leaders yet.");
         }
+        // The controller's message names the other topic, which the user may not be allowed to describe.
+        if (result.errorCode() == Errors.INVALID_TOPIC_EXCEPTION.code()
+                && String.valueOf(result.errorMessage()).contains(" collides with ")) {
+            throw new ActionException(
+                    "Names of topics must differ in more than dots and underscores. Choose another name.");
+        }
         Checks.noError(result.errorCode(), result.errorMessage());
         return result;
     }

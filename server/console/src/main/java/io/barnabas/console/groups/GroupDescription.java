@@ -5,6 +5,7 @@ import io.barnabas.common.message.ConsumerGroupDescribeResponseData;
 import io.barnabas.common.message.DescribeGroupsResponseData;
 import io.barnabas.common.message.ShareGroupDescribeResponseData;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -37,6 +38,15 @@ public record GroupDescription(String id, String type, String state, List<Member
 
     public boolean isShareGroup() {
         return type.equals(SHARE);
+    }
+
+    /** As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members. */
+    public boolean showsMembers(Predicate<TopicPartition> visible) {
+        return type.equals(CLASSIC)
+                || members.stream()
+                        .flatMap(member ->
+                                Stream.concat(member.partitions().get().stream(), member.target().get().stream()))
+                        .allMatch(visible);
     }
 
     static GroupDescription of(DescribeGroupsResponseData.DescribedGroup group) {

@@ -145,12 +145,7 @@ public final class GroupPage implements Page {
     }
 
     private static List<Member> members(GroupDescription group, Predicate<TopicPartition> visible) {
-        // As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members.
-        if (!group.type().equals(GroupDescription.CLASSIC)
-                && !group.members().stream()
-                        .flatMap(member ->
-                                Stream.concat(member.partitions().get().stream(), member.target().get().stream()))
-                        .allMatch(visible)) {
+        if (!group.showsMembers(visible)) {
             return List.of();
         }
         return group.members().stream()

@@ -167,6 +167,43 @@ class ActionPagesTest {
     }
 
     @Test
+    void shouldLeaveOutTheOffsetsOfTopicsThatTheUserMayNotDescribe() {
+        cluster.topic("secret", List.of(1)).group("mixed", 0, Map.of(FIRST, 100L, new TopicPartition("secret", 0), 1L));
+        denied.addAll(List.of("DESCRIBE TOPIC secret", "READ TOPIC secret"));
+
+        String preview = preview(OFFSETS, "group", "mixed", "to", "earliest");
+
+        assertFalse(preview.contains("secret"), preview);
+        assertTrue(preview.contains("Reset 1 offset of group mixed"), preview);
+        assertTrue(preview(OFFSETS, "group", "mixed", "topic", "secret").contains("The group has no offsets there."));
+    }
+
+    @Test
+    void shouldNotNameAHiddenTopicWhoseElectionFails() {
+        cluster.update("orders", List.of(partition(0, 2, List.of(1, 2), List.of(1, 2))));
+        denied.add("DESCRIBE TOPIC orders");
+        answer = Errors.PREFERRED_LEADER_NOT_AVAILABLE;
+
+        String result = confirm(preview(LEADERS));
+
+        assertFalse(result.contains("orders"), result);
+        assertTrue(result.contains("has no new leader"), result);
+    }
+
+    @Test
+    void shouldNotNameTheTopicThatANewOneCollidesWith() {
+        cluster.answer(CreateTopicsRequestData.class, request -> new CreateTopicsResponseData()
+                .setTopics(List.of(new CreatableTopicResult()
+                        .setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code())
+                        .setErrorMessage("Topic 'pay_roll' collides with existing topics: pay.roll"))));
+
+        String preview = preview(TOPIC, "name", "pay_roll");
+
+        assertFalse(preview.contains("pay.roll"), preview);
+        assertTrue(preview.contains("Choose another name"), preview);
+    }
+
+    @Test
     void shouldTellThatMembersCameBack() {
         String preview = preview(OFFSETS, "group", "billing", "to", "earliest");
         answer = Errors.UNKNOWN_MEMBER_ID;
