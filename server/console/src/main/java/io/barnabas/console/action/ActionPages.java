@@ -2,6 +2,7 @@ package io.barnabas.console.action;
 
 import io.barnabas.common.Time;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.messages.MessageSearch;
@@ -57,8 +58,12 @@ public final class ActionPages {
             JsonSource connect) {
         TopicAlteration alteration = new TopicAlteration(metadata, brokers, brokerId);
         TopicDeletion deletion = new TopicDeletion(metadata, brokers, offsets);
-        MessageSending sending =
-                new MessageSending(metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), time);
+        MessageSending sending = new MessageSending(
+                metadata,
+                brokers,
+                new MessageSearch(brokers, metadata, offsets, time),
+                new TopicSettings(brokers, brokerId),
+                time);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
                 Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),

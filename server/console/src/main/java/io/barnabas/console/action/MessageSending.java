@@ -17,6 +17,7 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.messages.FieldText;
 import io.barnabas.console.messages.Message;
 import io.barnabas.console.messages.MessageSearch;
@@ -45,12 +46,19 @@ final class MessageSending {
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
     private final MessageSearch search;
+    private final TopicSettings settings;
     private final Time time;
 
-    MessageSending(Supplier<MetadataImage> metadata, BrokerClient brokers, MessageSearch search, Time time) {
+    MessageSending(
+            Supplier<MetadataImage> metadata,
+            BrokerClient brokers,
+            MessageSearch search,
+            TopicSettings settings,
+            Time time) {
         this.metadata = metadata;
         this.brokers = brokers;
         this.search = search;
+        this.settings = settings;
         this.time = time;
     }
 
@@ -105,6 +113,10 @@ final class MessageSending {
         if (!message.note().isEmpty()) {
             notes.add(message.note() + ", which may have been aborted. The copy is outside of any transaction.");
         }
+        if (isEncrypted(from) && !isEncrypted(topic.name())) {
+            notes.add(from + " is encrypted, but " + topic.name()
+                    + " is not. The copy will be readable on the brokers' disks.");
+        }
         return plan(
                 "Send message " + partition + " / " + offset + " of " + from + " again",
                 notes,
@@ -118,6 +130,11 @@ final class MessageSending {
                     }
                     return stored;
                 });
+    }
+
+    private boolean isEncrypted(String topic) {
+        return settings.ask(topic).join().stream()
+                .anyMatch(setting -> setting.name().equals("barnabas.encryption") && "true".equals(setting.value()));
     }
 
     private Message read(User user, String topic, int partition, long offset) {

@@ -1,6 +1,7 @@
 package io.barnabas.console.action;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
@@ -10,6 +11,8 @@ import io.barnabas.common.message.CreatePartitionsResponseData;
 import io.barnabas.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
@@ -201,6 +204,28 @@ class ChangesTest {
                         .show(Html.request("topic", "orders", "setting", "barnabas.encryption"), user));
 
         assertTrue(page.contains("the brokers decrypt all messages"), page);
+    }
+
+    @Test
+    void shouldWarnBeforeItCopiesAnEncryptedMessageToAPlainTopic() {
+        cluster.topic("plain", List.of(1));
+        cluster.answer(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+                .setResults(List.of(new DescribeConfigsResult()
+                        .setConfigs(List.of(new DescribeConfigsResourceResult()
+                                .setName("barnabas.encryption")
+                                .setValue(""
+                                        + request.resources()
+                                                .get(0)
+                                                .resourceName()
+                                                .equals("orders")))))));
+
+        String page = Html.of(
+                pages.previews(cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, connect)
+                        .get("/actions/resend")
+                        .show(Html.request("topic", "orders", "partition", "0", "offset", "0", "to", "plain"), user));
+
+        assertTrue(page.contains("The copy will be readable"), page);
+        assertFalse(preview("resend").contains("The copy will be readable"));
     }
 
     @Test
