@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The share sessions of this broker. A session ends with the connection that has opened it. None is evicted for another, because
- * that would count as a failed delivery of its records. Thread-safe.
+ * The share sessions of this broker. A session ends with the connection that has opened it. None is evicted for that of another
+ * connection, because that would count as a failed delivery of its records. Thread-safe.
  */
 public final class ShareSessions {
     /** The epoch of a request that opens a session. */
@@ -24,6 +24,14 @@ public final class ShareSessions {
 
     /** In all sessions together. Each takes about 100 bytes. */
     static final int MAX_PARTITIONS = 500_000;
+
+    private static final int MAX_PARTITIONS_PER_CONNECTION = MAX_PARTITIONS / 10;
+
+    /**
+     * A client needs one, but leaves it behind when it takes a new member id. A refusal would then lock it out, so the oldest session
+     * ends instead.
+     */
+    private static final int MAX_SESSIONS_PER_CONNECTION = 4;
 
     /** Identifies a session. As in Apache Kafka, the group need not know the member. */
     public record Member(String groupId, String memberId) {}
@@ -51,22 +59,24 @@ public final class ShareSessions {
         long connection = context.connectionNumber();
         ShareSession session;
         boolean isNewConnection;
+        List<Map.Entry<Member, ShareSession>> surplus;
         synchronized (this) {
             ShareSession known = sessions.get(member);
             if (known != null && known.connectionNumber > connection) {
                 return null;
             }
-            session = open(member, partitions);
-            session.connectionNumber = connection;
+            session = open(member, partitions, connection);
             isNewConnection = watchedConnections.add(connection);
+            surplus = surplusOf(connection);
         }
+        surplus.forEach(each -> close(each.getKey(), each.getValue()));
         if (isNewConnection) {
             context.addCloseListener(() -> removeAllOf(connection).forEach(ShareSession::close));
         }
         return session;
     }
 
-    private ShareSession open(Member member, Set<PartitionId> partitions) {
+    private ShareSession open(Member member, Set<PartitionId> partitions, long connection) {
         if (!hasMetrics) {
             hasMetrics = true;
             metrics.register(this::size, this::partitionCount);
@@ -78,11 +88,22 @@ public final class ShareSessions {
                     "This broker has " + maxSessions + " share sessions, which is group.share.max.share.sessions.");
         }
         session = session == null ? new ShareSession() : session;
-        throwIfNoRoom(partitions.size() - session.size());
+        throwIfNoRoom(session, connection, partitions.size());
         update(session, true, partitions, Set.of());
         session.epoch = 1;
+        session.connectionNumber = connection;
+        // The map keeps the order in which the sessions were last opened.
+        sessions.remove(member);
         sessions.put(member, session);
         return session;
+    }
+
+    private List<Map.Entry<Member, ShareSession>> surplusOf(long connection) {
+        List<Map.Entry<Member, ShareSession>> all = sessions.entrySet().stream()
+                .filter(each -> each.getValue().connectionNumber == connection)
+                .map(Map.Entry::copyOf)
+                .toList();
+        return all.subList(0, Math.max(0, all.size() - MAX_SESSIONS_PER_CONNECTION));
     }
 
     /**
@@ -101,15 +122,29 @@ public final class ShareSessions {
             throw new ApiException(Errors.INVALID_SHARE_SESSION_EPOCH);
         }
         if (epoch != CLOSE) {
-            throwIfNoRoom(session.countNew(added));
+            long more = session.countNew(added);
+            if (more > 0) {
+                throwIfNoRoom(session, session.connectionNumber, session.size() + more);
+            }
             update(session, false, added, forgotten);
             session.epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         }
         return session;
     }
 
-    private void throwIfNoRoom(long more) {
-        if (partitionCount + more > MAX_PARTITIONS) {
+    /** @param size the number of partitions that the session would have */
+    private void throwIfNoRoom(ShareSession session, long connection, long size) {
+        long ofOthers = sessions.values().stream()
+                .filter(other -> other.connectionNumber == connection && !other.equals(session))
+                .mapToLong(ShareSession::size)
+                .sum();
+        if (ofOthers + size > MAX_PARTITIONS_PER_CONNECTION) {
+            throw new ApiException(
+                    Errors.SHARE_SESSION_LIMIT_REACHED,
+                    "The share sessions of this connection would have more than " + MAX_PARTITIONS_PER_CONNECTION
+                            + " partitions.");
+        }
+        if (partitionCount - session.size() + size > MAX_PARTITIONS) {
             throw new ApiException(
                     Errors.SHARE_SESSION_LIMIT_REACHED,
                     "The share sessions of this broker would have more than " + MAX_PARTITIONS + " partitions.");
