@@ -24,6 +24,9 @@ final class GroupConfigWrites {
     /** Counted in addition to the name, so that short names cannot cause many entries. */
     private static final int BYTES_PER_GROUP = 32;
 
+    /** Groups with longer ids may fill only half of the room. Otherwise 16 of them would leave none for others. */
+    private static final int MAX_USUAL_LENGTH = 255;
+
     private static final String FOLDER = ConfigZNode.typePath(ConfigEntity.GROUPS);
 
     private final MetadataStore store;
@@ -59,11 +62,14 @@ final class GroupConfigWrites {
 
     private static void throwIfFull(List<String> names, String added) {
         long bytes = names.stream().mapToLong(String::length).sum() + added.length();
-        if (bytes + (names.size() + 1L) * BYTES_PER_GROUP > MAX_BYTES) {
+        int maxBytes = added.length() > MAX_USUAL_LENGTH ? MAX_BYTES / 2 : MAX_BYTES;
+        if (bytes + (names.size() + 1L) * BYTES_PER_GROUP > maxBytes) {
             throw new ApiException(
                     Errors.POLICY_VIOLATION,
-                    "There is no room for the settings of another group: " + names.size()
-                            + " groups have some, and their ids may have 512 KiB in all. Delete the settings of groups that are no longer used.");
+                    "There is no room for the settings of another group"
+                            + (maxBytes < MAX_BYTES ? " with such a long id: " : ": ")
+                            + names.size() + " groups have some, and their ids may have " + maxBytes / 1024
+                            + " KiB in all. Delete the settings of groups that are no longer used.");
         }
     }
 }

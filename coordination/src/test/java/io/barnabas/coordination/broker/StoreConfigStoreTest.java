@@ -32,7 +32,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.curator.utils.PathUtils;
 import org.junit.jupiter.api.Test;
 
@@ -145,7 +147,7 @@ class StoreConfigStoreTest {
 
     @Test
     void shouldLimitTheGroupsWithSettingsAlsoIfBrokersAddThemAtOnce() {
-        // Given: room for 17 such ids, and a store that answers only when all changes have begun.
+        // Given: room for 8 such ids, and a store that answers only when all changes have begun.
         Queue<Runnable> answers = new ArrayDeque<>();
         InMemoryMetadataServer slow = new InMemoryMetadataServer(answers::add, () -> 0);
         List<StoreConfigStore> brokers = List.of(
@@ -164,8 +166,26 @@ class StoreConfigStoreTest {
 
         // Then
         List<Errors> errors = outcomes.stream().map(CompletableFuture::join).toList();
-        assertEquals(17, Collections.frequency(errors, Errors.NONE), errors::toString);
+        assertEquals(8, Collections.frequency(errors, Errors.NONE), errors::toString);
         assertEquals(Errors.POLICY_VIOLATION, errors.get(39));
+    }
+
+    @Test
+    void shouldKeepRoomForOtherGroupsIfLongIdsHaveUsedUpTheirs() {
+        StoreConfigStore broker = new StoreConfigStore(store, Time.SYSTEM);
+        Function<String, Errors> add = id -> broker.alter(ConfigEntity.group(id), present -> Map.of("k", "v"))
+                .handle((written, thrown) -> thrown == null ? Errors.NONE : Errors.forException(thrown))
+                .join();
+
+        List<Errors> ofLongIds = IntStream.range(100, 120)
+                .mapToObj(i -> add.apply(i + "g".repeat(32_000)))
+                .toList();
+        List<Errors> ofOthers = IntStream.range(1_000, 2_000)
+                .mapToObj(i -> add.apply(i + "g".repeat(251)))
+                .toList();
+
+        assertEquals(8, ofLongIds.indexOf(Errors.POLICY_VIOLATION));
+        assertEquals(933, ofOthers.indexOf(Errors.POLICY_VIOLATION));
     }
 
     private void createTopic(Uuid id) {
