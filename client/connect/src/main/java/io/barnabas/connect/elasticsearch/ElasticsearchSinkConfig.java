@@ -18,6 +18,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** The settings of the sink. They have the names of Confluent's connector if they mean the same. */
 final class ElasticsearchSinkConfig extends AbstractConfig {
@@ -105,7 +106,15 @@ final class ElasticsearchSinkConfig extends AbstractConfig {
 
     /** The settings {@code ssl.*} of Kafka's clients. */
     Map<String, ?> tls() {
-        return new AbstractConfig(tlsDefinition(), originalsWithPrefix(TLS_PREFIX), false).values();
+        Map<String, ?> values = new AbstractConfig(tlsDefinition(), originalsWithPrefix(TLS_PREFIX), false).values();
+        Object factory = values.get(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG);
+        if (factory != null && !factory.equals(DefaultSslEngineFactory.class)) {
+            throw new ConfigException(
+                    TLS_PREFIX + SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG,
+                    factory,
+                    "HTTP connections use the JVM's TLS. Remove the setting.");
+        }
+        return values;
     }
 
     /** Whether Connect accepts that a connector skips records. */

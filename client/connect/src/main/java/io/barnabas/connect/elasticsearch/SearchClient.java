@@ -43,7 +43,8 @@ final class SearchClient {
         if (urls.stream().anyMatch(url -> url.getScheme().equals("https"))) {
             DefaultSslEngineFactory tls = new DefaultSslEngineFactory();
             tls.configure(config.tls());
-            builder.sslContext(tls.sslContext());
+            builder.sslContext(tls.sslContext())
+                    .sslParameters(tls.createClientSslEngine(null, -1, "https").getSSLParameters());
         }
         http = builder.build();
     }

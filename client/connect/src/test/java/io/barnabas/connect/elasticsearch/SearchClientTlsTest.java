@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
@@ -48,6 +49,12 @@ class SearchClientTlsTest {
             UnavailableException failure =
                     assertThrows(UnavailableException.class, () -> send(Map.of("connection.url", url)));
             assertTrue(failure.getMessage().contains("PKIX"), failure.getMessage());
+            Map<String, String> restricted = new HashMap<>(settings);
+            restricted.put("elastic.https.ssl.enabled.protocols", "TLSv1.2");
+            assertEquals(200, send(restricted));
+            // This suite needs a certificate with a DSA key.
+            restricted.put("elastic.https.ssl.cipher.suites", "TLS_DHE_DSS_WITH_AES_128_GCM_SHA256");
+            assertThrows(UnavailableException.class, () -> send(restricted));
         } finally {
             server.stop(0);
         }

@@ -64,6 +64,7 @@ class SchemaDecoderTest {
             public void configure(HttpsParameters parameters) {
                 SSLParameters required = getSSLContext().getDefaultSSLParameters();
                 required.setNeedClientAuth(true);
+                required.setProtocols(new String[] {"TLSv1.2"});
                 parameters.setSSLParameters(required);
             }
         });
@@ -82,6 +83,10 @@ class SchemaDecoderTest {
 
             // Then
             assertEquals(new Decoded(SchemaId.of(258), "-4", null), decoded);
+            settings.put("confluent.ssl.enabled.protocols", "TLSv1.3");
+            assertNull(SchemaDecoder.of(KafkaConfig.of(settings), time)
+                    .decode(NO_HEADER, WITH_SCHEMA)
+                    .json());
         } finally {
             registry.stop(0);
         }

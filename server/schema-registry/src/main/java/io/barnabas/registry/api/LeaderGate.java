@@ -1,6 +1,7 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.http.Request;
 import io.barnabas.registry.election.Leader;
 import io.barnabas.registry.service.RegistryError;
@@ -22,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
-import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +39,14 @@ final class LeaderGate {
 
     private final LongFunction<Optional<Leader>> election;
     private final Store store;
-    private final SSLContext tls;
+    private final TlsContext tls;
     private HttpClient client;
 
     /**
      * @param election returns the leader, or waits for one at most for a time in ms
      * @param tls for connections to a leader with https; null for the certificates that the JVM trusts
      */
-    LeaderGate(LongFunction<Optional<Leader>> election, Store store, SSLContext tls) {
+    LeaderGate(LongFunction<Optional<Leader>> election, Store store, TlsContext tls) {
         this.election = election;
         this.store = store;
         this.tls = tls;
@@ -134,7 +134,10 @@ final class LeaderGate {
         if (client == null) {
             HttpClient.Builder builder =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-            client = (tls == null ? builder : builder.sslContext(tls)).build();
+            if (tls != null) {
+                builder.sslContext(tls.sslContext()).sslParameters(tls.sslParameters());
+            }
+            client = builder.build();
         }
         return client;
     }

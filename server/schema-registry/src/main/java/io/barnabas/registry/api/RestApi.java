@@ -47,7 +47,7 @@ public final class RestApi implements AutoCloseable {
 
     /** Adds the routes. The ports are open before, because the election needs their numbers. */
     public void serve(Store store, Election election, String clusterId) {
-        LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls == null ? null : tls.sslContext());
+        LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls);
         addRoutes(
                 router,
                 store,

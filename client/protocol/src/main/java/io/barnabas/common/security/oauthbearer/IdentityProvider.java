@@ -9,17 +9,12 @@ import io.barnabas.common.security.tls.TlsKeys;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Rules for connections to an OAuth provider (KIP-768). Clients fetch tokens there, and brokers fetch keys. */
 public final class IdentityProvider {
     /** The system property with the only URLs that may be used, separated by commas. */
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-
-    /** The JDK's HTTP client does not take these from a socket factory. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of("ssl.cipher.suites", "ssl.enabled.protocols", "ssl.engine.factory.class");
 
     private IdentityProvider() {}
 
@@ -46,9 +41,9 @@ public final class IdentityProvider {
         }
         ConfigDef keys = ConfigDef.of(TlsKeys.ofClients());
         for (String option : options.keySet()) {
-            if (!keys.names().contains(option) || WITHOUT_EFFECT.contains(option)) {
+            if (!keys.names().contains(option) || option.equals("ssl.engine.factory.class")) {
                 throw new ConfigException("The JAAS option " + option + " has no effect on connections to the identity"
-                        + " provider. Remove it. -Dhttps.protocols and -Dhttps.cipherSuites restrict their TLS.");
+                        + " provider. Remove it.");
             }
         }
         return TlsContext.forClient(TlsConfig.of(keys.parse(options))).socketFactory();

@@ -1,6 +1,7 @@
 package io.barnabas.common.security.tls;
 
 import io.barnabas.common.config.ConfigDef;
+import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,6 +37,8 @@ public record TlsConfig(
         String trustManagerAlgorithm,
         boolean verifiesHostName,
         ClientAuth clientAuth) {
+    private static final String ENGINE_FACTORY = "ssl.engine.factory.class";
+
     /** Whether a listener asks for the client's certificate (mTLS). */
     public enum ClientAuth {
         NONE,
@@ -76,7 +79,7 @@ public record TlsConfig(
     /**
      * From the {@code ssl.*} settings of a client that have a prefix, such as {@code confluent.}; empty if there are none.
      *
-     * @throws io.barnabas.common.config.ConfigException if a value is invalid
+     * @throws ConfigException if a value is invalid, or would have no effect
      */
     public static Optional<TlsConfig> withPrefix(String prefix, Map<String, ?> settings) {
         Map<String, String> own = new HashMap<>();
@@ -85,6 +88,12 @@ public record TlsConfig(
                 own.put(name.substring(prefix.length()), value.toString());
             }
         });
+        // The value may be a class or its name.
+        String factory = own.getOrDefault(ENGINE_FACTORY, "").trim();
+        if (!factory.isEmpty() && !factory.endsWith("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory")) {
+            throw ConfigException.invalidValue(
+                    prefix + ENGINE_FACTORY, factory, "HTTP connections use the JVM's TLS. Remove the setting");
+        }
         return own.isEmpty()
                 ? Optional.empty()
                 : Optional.of(of(ConfigDef.of(TlsKeys.ofClients()).parse(own)));

@@ -131,19 +131,25 @@ public final class TlsContext {
      * @param host the name to which the client connects
      */
     public Socket newClientSocket(Socket connected, String host) throws IOException {
-        SSLSocket socket = (SSLSocket) socketFactory().createSocket(connected, host, connected.getPort(), true);
+        SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket(connected, host, connected.getPort(), true);
         socket.setSSLParameters(ofClient(socket.getSSLParameters()));
         return socket;
     }
 
-    /** Sockets with these certificates, for code that sets the other parameters itself, such as the JDK's HTTP client. */
+    /** Sockets with these certificates, versions and cipher suites, for the JDK's HTTP client. That checks the host name itself. */
     public SSLSocketFactory socketFactory() {
-        return context.getSocketFactory();
+        return new RestrictedSockets(context.getSocketFactory(), this::versionsAndSuites);
     }
 
-    /** The same for the JDK's newer HTTP client. */
+    /** The certificates for the JDK's newer HTTP client, which also needs {@link #sslParameters}. */
     public SSLContext sslContext() {
         return context;
+    }
+
+    /** The versions and cipher suites. */
+    public SSLParameters sslParameters() {
+        return versionsAndSuites(context.getDefaultSSLParameters());
     }
 
     private SSLParameters ofClient(SSLParameters parameters) {

@@ -23,6 +23,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.junit.jupiter.api.Test;
@@ -230,5 +231,26 @@ class TlsContextTest {
     @Test
     void shouldNotStartAListenerWithoutACertificate() {
         assertThrows(ConfigException.class, () -> TlsContext.forServer(config(TRUSTED)));
+    }
+
+    @Test
+    void shouldGiveTheSocketsOfHttpClientsItsVersionsAndCipherSuites() throws IOException {
+        TlsConfig config = config("ssl.enabled.protocols=TLSv1.3 ssl.cipher.suites=TLS_AES_256_GCM_SHA384");
+
+        try (SSLSocket socket =
+                (SSLSocket) TlsContext.forClient(config).socketFactory().createSocket()) {
+            assertEquals(List.of("TLSv1.3"), List.of(socket.getEnabledProtocols()));
+            assertEquals(List.of("TLS_AES_256_GCM_SHA384"), List.of(socket.getEnabledCipherSuites()));
+        }
+    }
+
+    @Test
+    void shouldRefuseAThirdPartyEngineFactoryForAnHttpClient() {
+        String key = "confluent.ssl.engine.factory.class";
+
+        assertDoesNotThrow(() -> TlsConfig.withPrefix("confluent.", Map.of(key, DefaultSslEngineFactory.class)));
+        ConfigException refusal =
+                assertThrows(ConfigException.class, () -> TlsConfig.withPrefix("confluent.", Map.of(key, "a.Fips")));
+        assertTrue(refusal.getMessage().contains(key), refusal.getMessage());
     }
 }

@@ -244,7 +244,7 @@ class LoginsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"unsecuredValidatorRequiredScope", "ssl.cipher.suites", "ssl.trustore.location"})
+    @ValueSource(strings = {"unsecuredValidatorRequiredScope", "ssl.engine.factory.class", "ssl.trustore.location"})
     void shouldRefuseAJaasOptionThatWouldProtectNothing(String option) {
         String jaas = OAUTH.replace(";", " " + option + "=x;");
         ConfigException refusal = assertThrows(ConfigException.class, () -> server("OAUTHBEARER", jaas, REMOTE_KEYS));
