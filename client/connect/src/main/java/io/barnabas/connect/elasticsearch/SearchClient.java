@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.common.rest.RestClient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,6 +25,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 /** Sends requests to the first server of the cluster that answers. Used by one thread. */
 final class SearchClient {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** Enough for the results of about 100,000 documents. */
+    private static final int MAX_RESPONSE_MIB = 32;
 
     private final List<URI> urls;
     private final HttpClient http;
@@ -100,11 +103,14 @@ final class SearchClient {
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
         // The time limit of HttpRequest ends with the header of the response. This one includes the body.
-        CompletableFuture<HttpResponse<byte[]>> answer = http.sendAsync(request.build(), BodyHandlers.ofByteArray());
+        CompletableFuture<HttpResponse<Void>> answer = http.sendAsync(
+                request.build(),
+                BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> add(content, bytes))));
         try {
-            HttpResponse<byte[]> response = answer.get(readTimeoutMs, TimeUnit.MILLISECONDS);
-            return checked(new Response(server, response.statusCode(), parse(response.body())));
+            HttpResponse<Void> response = answer.get(readTimeoutMs, TimeUnit.MILLISECONDS);
+            return checked(new Response(server, response.statusCode(), parse(content.toByteArray())));
         } catch (TimeoutException e) {
             answer.cancel(true);
             useNextServer();
@@ -119,6 +125,15 @@ final class SearchClient {
             Thread.currentThread().interrupt();
             throw new ConnectException("The task was stopped while it waited for " + server + ".", e);
         }
+    }
+
+    /** The exception closes the connection and fails the request. */
+    private static void add(ByteArrayOutputStream content, byte[] part) {
+        if (content.size() + part.length > MAX_RESPONSE_MIB << 20) {
+            throw new ConnectException("its response has more than " + MAX_RESPONSE_MIB + " MiB. Check "
+                    + ElasticsearchSinkConfig.URL + ", or lower " + ElasticsearchSinkConfig.BATCH_SIZE);
+        }
+        content.writeBytes(part);
     }
 
     private Response checked(Response response) throws UnavailableException {
