@@ -2,7 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
-import io.barnabas.coordinator.group.modern.GroupMemory;
+import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.balancer.Balancer;
@@ -257,7 +257,7 @@ public final class BrokerFeatures {
                         shareStates,
                         ports.executors().assignors(),
                         // After a failover, this broker also loads the groups of others.
-                        new GroupMemory(Runtime.getRuntime().maxMemory() / 5)),
+                        new GroupMemory(Runtime.getRuntime().maxMemory() / 4)),
                 shardThreads(ports.executors().groupLoader()),
                 ports.uuids(),
                 ports.metrics());

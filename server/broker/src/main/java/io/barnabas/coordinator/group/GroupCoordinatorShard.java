@@ -38,6 +38,7 @@ import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.common.GroupTimers;
+import io.barnabas.coordinator.group.common.ShardMemory;
 import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.MemberCommits;
@@ -57,8 +58,8 @@ import java.util.function.Supplier;
  * its rebalance. The caller must validate group ids.
  */
 public final class GroupCoordinatorShard implements CoordinatorShard {
-    private final StoredGroups stored = new StoredGroups();
-    private final ClassicGroups classicGroups = new ClassicGroups(stored);
+    private final StoredGroups stored;
+    private final ClassicGroups classicGroups;
     private final GroupLogger log;
     private final GroupTimers timers;
     private final ClassicProtocol protocol;
@@ -89,14 +90,16 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             Predicate<String> topicExists,
             ModernPorts ports) {
         this.log = new GroupLogger(config.brokerId(), partition);
+        this.stored = new StoredGroups(new ShardMemory(ports.memory(), log));
+        this.classicGroups = new ClassicGroups(stored);
         this.timers = new GroupTimers(timer);
         this.modern = ModernParts.create(ports, stored, timers, log);
         this.protocol = new ClassicProtocol(config, classicGroups, modern.groups()::deletion, timers, memberIds, log);
         this.consumers = new ConsumerProtocol(config, modern, classicGroups, memberIds);
         this.groups = new Groups(classicGroups, protocol, modern);
         this.shares = new ShareProtocol(modern, groups::find);
-        this.offsetCommits = new OffsetCommits(config, groups, topicExists);
-        this.transactionalCommits = new TransactionalOffsetCommits(config, groups, topicExists);
+        this.offsetCommits = new OffsetCommits(config, stored, groups, topicExists);
+        this.transactionalCommits = new TransactionalOffsetCommits(config, stored, groups, topicExists);
         this.deletion = new GroupDeletion(stored, groups, protocol, topicExists);
         this.cleanup = new OffsetCleanup(config, stored, groups, timers, deletion, log);
     }
@@ -163,7 +166,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     @Override
     public void onLoaded(long nowMs) {
         active = true;
-        modern.groups().setActive(true);
+        stored.memory().setActive(true);
         protocol.onLoaded(nowMs);
         modern.groups().deleteLeftovers();
         for (ModernGroup group : modern.groups().all()) {
@@ -181,7 +184,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
 
     @Override
     public void onUnloaded(Errors error) {
-        modern.groups().setActive(false);
+        stored.memory().setActive(false);
         cleanup.cancel();
         protocol.onUnloaded(error);
     }

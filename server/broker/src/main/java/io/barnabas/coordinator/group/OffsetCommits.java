@@ -14,6 +14,7 @@ import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.offsets.OffsetAndMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +28,13 @@ final class OffsetCommits {
     private static final long DEFAULT = -1L;
 
     private final GroupConfig config;
+    private final StoredGroups stored;
     private final Groups groups;
     private final Predicate<String> topicExists;
 
-    OffsetCommits(GroupConfig config, Groups groups, Predicate<String> topicExists) {
+    OffsetCommits(GroupConfig config, StoredGroups stored, Groups groups, Predicate<String> topicExists) {
         this.config = config;
+        this.stored = stored;
         this.groups = groups;
         this.topicExists = topicExists;
     }
@@ -44,6 +47,9 @@ final class OffsetCommits {
         boolean anyTopic = request.topics().stream().anyMatch(topic -> topicExists.test(topic.name()));
         Errors groupError = anyTopic ? groups.checkCommit(request, version) : Errors.NONE;
         OffsetCommitResponseData response = new OffsetCommitResponseData();
+        // The size of a batch limits how far one request can exceed the memory.
+        boolean mayGrow =
+                stored.memory().mayGrow(request.groupId(), groups.find(request.groupId()) != null, 0, decision.nowMs());
         List<CoordinatorRecord> records = new ArrayList<>();
         List<OffsetCommitResponsePartition> written = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
@@ -52,6 +58,9 @@ final class OffsetCommits {
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 Errors error = topicError == Errors.NONE ? checkMetadata(partition) : topicError;
+                if (error == Errors.NONE && !mayGrow && needsRoom(request.groupId(), topic.name(), partition)) {
+                    error = Errors.INVALID_COMMIT_OFFSET_SIZE;
+                }
                 OffsetCommitResponsePartition answer = new OffsetCommitResponsePartition()
                         .setPartitionIndex(partition.partitionIndex())
                         .setErrorCode(error.code());
@@ -86,6 +95,11 @@ final class OffsetCommits {
             }
         }
         return false;
+    }
+
+    private boolean needsRoom(String groupId, String topic, OffsetCommitRequestPartition partition) {
+        TopicPartition key = new TopicPartition(topic, partition.partitionIndex());
+        return stored.offsets().needsRoom(groupId, key, partition.committedMetadata());
     }
 
     private Errors checkMetadata(OffsetCommitRequestPartition partition) {

@@ -15,6 +15,7 @@ import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.coordinator.group.common.AppendErrors;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupRecords;
+import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.offsets.OffsetAndMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +28,13 @@ import java.util.function.Predicate;
  */
 final class TransactionalOffsetCommits {
     private final GroupConfig config;
+    private final StoredGroups stored;
     private final Groups groups;
     private final Predicate<String> topicExists;
 
-    TransactionalOffsetCommits(GroupConfig config, Groups groups, Predicate<String> topicExists) {
+    TransactionalOffsetCommits(GroupConfig config, StoredGroups stored, Groups groups, Predicate<String> topicExists) {
         this.config = config;
+        this.stored = stored;
         this.groups = groups;
         this.topicExists = topicExists;
     }
@@ -43,6 +46,8 @@ final class TransactionalOffsetCommits {
             Consumer<TxnOffsetCommitResponseData> reply) {
         Errors groupError = groups.checkCommit(request);
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
+        // The size of a batch limits how far one request can exceed the memory.
+        boolean mayGrow = stored.memory().mayGrow(request.groupId(), groups.find(request.groupId()) != null, 0, nowMs);
         List<CoordinatorRecord> records = new ArrayList<>();
         List<TxnOffsetCommitResponsePartition> written = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
@@ -50,6 +55,11 @@ final class TransactionalOffsetCommits {
             TxnOffsetCommitResponseTopic answers = new TxnOffsetCommitResponseTopic().setName(topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 Errors error = topicError == Errors.NONE ? checkMetadata(partition) : topicError;
+                if (error == Errors.NONE
+                        && !mayGrow
+                        && needsRoom(request.groupId(), topic.name(), partition, records.size())) {
+                    error = Errors.INVALID_COMMIT_OFFSET_SIZE;
+                }
                 TxnOffsetCommitResponsePartition answer = new TxnOffsetCommitResponsePartition()
                         .setPartitionIndex(partition.partitionIndex())
                         .setErrorCode(error.code());
@@ -70,6 +80,12 @@ final class TransactionalOffsetCommits {
             written.forEach(answer -> answer.setErrorCode(code));
             reply.accept(response);
         });
+    }
+
+    private boolean needsRoom(String groupId, String topic, TxnOffsetCommitRequestPartition partition, int accepted) {
+        TopicPartition key = new TopicPartition(topic, partition.partitionIndex());
+        return stored.offsets().needsRoom(groupId, key, partition.committedMetadata())
+                || !stored.offsets().fitPendingReserve(groupId, accepted + 1);
     }
 
     private Errors checkMetadata(TxnOffsetCommitRequestPartition partition) {

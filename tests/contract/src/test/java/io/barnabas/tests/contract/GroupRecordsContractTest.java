@@ -19,9 +19,9 @@ import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
+import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
-import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -57,7 +57,8 @@ class GroupRecordsContractTest {
                     timer,
                     Uuid::randomUuid,
                     topic -> true,
-                    new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(0))),
+                    new ModernPorts(
+                            () -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(Long.MAX_VALUE))),
             5000,
             bug -> {
                 throw bug;

@@ -6,6 +6,7 @@ import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.SyncGroupResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.Group;
+import io.barnabas.coordinator.group.common.ShardMemory;
 import io.barnabas.coordinator.group.offsets.OffsetRetention.Basis;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassicGroup implements Group {
     private static final long NO_TIMESTAMP = -1L;
+
+    /** The heap of an empty group, or of a member's id, with their timers and without texts. */
+    private static final long PART_BYTES = 600;
 
     private final String id;
     private final Map<String, ClassicGroupMember> members = new LinkedHashMap<>();
@@ -50,9 +54,41 @@ public final class ClassicGroup implements Group {
     private boolean assignmentInFlight;
     private boolean downgraded;
 
+    /** The estimated heap. The assignments are counted with the group's record. */
+    private long bytes;
+
+    private @Nullable ShardMemory memory;
+
     /** A new group without members. */
     public ClassicGroup(String id) {
         this.id = id;
+        this.bytes = bytesOf("");
+    }
+
+    /** Counts the group's heap from now on in this account, or in none. */
+    void countIn(@Nullable ShardMemory account) {
+        long all = bytes;
+        grow(-all);
+        memory = account;
+        grow(all);
+    }
+
+    private void grow(long change) {
+        bytes += change;
+        if (memory != null) {
+            memory.add(change);
+        }
+    }
+
+    /** Both ids are also in the names of timers. */
+    private long bytesOf(String memberId) {
+        return PART_BYTES + 4L * (id.length() + memberId.length());
+    }
+
+    private void readSubscriptions() {
+        long before = subscribedTopics.bytes();
+        subscribedTopics = SubscribedTopics.of(protocolType, protocolName, members.values());
+        grow(subscribedTopics.bytes() - before);
     }
 
     /** Restores a group from its record. It is stable if it has members. */
@@ -71,7 +107,7 @@ public final class ClassicGroup implements Group {
         for (GroupMetadataValue.MemberMetadata kept : value.members()) {
             group.add(GroupMetadata.member(kept, group.protocolName, version));
         }
-        group.subscribedTopics = SubscribedTopics.of(group.protocolType, group.protocolName, group.members.values());
+        group.readSubscriptions();
         return group;
     }
 
@@ -223,13 +259,14 @@ public final class ClassicGroup implements Group {
         members.put(member.id(), member);
         votes.add(member.protocols());
         membersAwaitingJoin += member.isAwaitingJoin() ? 1 : 0;
-        pendingMembers.remove(member.id());
+        grow(member.joinBytes() + (pendingMembers.remove(member.id()) ? 0 : bytesOf(member.id())));
     }
 
     /** Removes a member or a pending member id. The caller must have answered its waiting requests. */
     void remove(String memberId) {
         ClassicGroupMember member = members.remove(memberId);
         if (member != null) {
+            grow(-member.joinBytes() - bytesOf(memberId));
             votes.remove(member.protocols());
             membersAwaitingJoin -= member.isAwaitingJoin() ? 1 : 0;
             if (member.isStatic()) {
@@ -239,7 +276,9 @@ public final class ClassicGroup implements Group {
         if (isLeader(memberId)) {
             leaderId = members.isEmpty() ? null : members.keySet().iterator().next();
         }
-        pendingMembers.remove(memberId);
+        if (pendingMembers.remove(memberId)) {
+            grow(-bytesOf(memberId));
+        }
         pendingSyncMembers.remove(memberId);
     }
 
@@ -248,6 +287,7 @@ public final class ClassicGroup implements Group {
         String oldId = member.id();
         members.remove(oldId);
         member.setId(newId);
+        grow(bytesOf(newId) - bytesOf(oldId));
         members.put(newId, member);
         staticMembers.put(member.instanceId(), newId);
         if (isLeader(oldId)) {
@@ -261,7 +301,9 @@ public final class ClassicGroup implements Group {
     /** Changes what a member supports. */
     void updateProtocols(ClassicGroupMember member, Runnable change) {
         votes.remove(member.protocols());
+        long before = member.joinBytes();
         change.run();
+        grow(member.joinBytes() - before);
         votes.add(member.protocols());
     }
 
@@ -293,7 +335,9 @@ public final class ClassicGroup implements Group {
     }
 
     void addPendingMember(String memberId) {
-        pendingMembers.add(memberId);
+        if (pendingMembers.add(memberId)) {
+            grow(bytesOf(memberId));
+        }
     }
 
     // Waiting for the others to join
@@ -366,7 +410,7 @@ public final class ClassicGroup implements Group {
     void startNextGeneration(long nowMs) {
         generation++;
         protocolName = members.isEmpty() ? null : selectProtocol();
-        subscribedTopics = SubscribedTopics.of(protocolType, protocolName, members.values());
+        readSubscriptions();
         pendingSyncMembers.clear();
         assignmentInFlight = false;
         transitionTo(members.isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.COMPLETING_REBALANCE, nowMs);

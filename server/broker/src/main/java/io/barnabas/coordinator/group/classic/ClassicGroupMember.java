@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group. Only the group changes whether the member waits for a join, because it counts those members. */
 final class ClassicGroupMember {
+    /** Smaller metadata and assignments count as this large, so that they may vary while the heap is full. */
+    static final long MIN_BYTES = 2_048;
+
     private static final byte[] NO_ASSIGNMENT = new byte[0];
 
     private final @Nullable String instanceId;
@@ -17,6 +20,7 @@ final class ClassicGroupMember {
     private int sessionTimeoutMs;
     private MemberProtocols protocols;
     private byte[] assignment = NO_ASSIGNMENT;
+    private long joinBytes;
     private boolean isNew;
     private long commitConnection;
     private @Nullable JoinRequest awaitedJoin;
@@ -27,6 +31,7 @@ final class ClassicGroupMember {
         this.id = id;
         this.instanceId = instanceId;
         this.protocols = protocols;
+        this.joinBytes = protocols.bytes();
     }
 
     /** A member that joins for the first time, and waits for its generation. */
@@ -43,6 +48,12 @@ final class ClassicGroupMember {
         setClient(join.from().clientId(), join.from().clientHost());
         setTimeouts(join.rebalanceTimeoutMs(), join.data().sessionTimeoutMs());
         protocols = join.protocols();
+        joinBytes = join.bytes();
+    }
+
+    /** The estimated heap of what it has sent with its JoinGroup. */
+    long joinBytes() {
+        return Math.max(MIN_BYTES, joinBytes);
     }
 
     void setClient(@Nullable String newClientId, @Nullable String newClientHost) {
@@ -97,6 +108,7 @@ final class ClassicGroupMember {
 
     void setProtocols(MemberProtocols newProtocols) {
         protocols = newProtocols;
+        joinBytes = newProtocols.bytes();
     }
 
     byte[] assignment() {

@@ -32,7 +32,12 @@ public final class ClassicGroups {
         CoordinatorRecord record = requireNonNull(stored.groups().get(groupId));
         ClassicGroup group = ClassicGroup.loaded(
                 groupId, (GroupMetadataValue) requireNonNull(record.value()), record.valueVersion());
-        groups.put(groupId, group);
+        return add(group);
+    }
+
+    private ClassicGroup add(ClassicGroup group) {
+        groups.put(group.id(), group);
+        group.countIn(stored.memory());
         return group;
     }
 
@@ -54,7 +59,32 @@ public final class ClassicGroups {
 
     /** Returns the group in memory, and creates it if necessary. */
     ClassicGroup getOrCreate(String groupId) {
-        return groups.computeIfAbsent(groupId, ClassicGroup::new);
+        ClassicGroup group = groups.get(groupId);
+        return group == null ? add(new ClassicGroup(groupId)) : group;
+    }
+
+    /** Whether the heap allows a JoinGroup. It always allows one of a member that does not grow. */
+    boolean hasRoomFor(JoinRequest join) {
+        String groupId = join.data().groupId();
+        ClassicGroup group = find(groupId);
+        String memberId =
+                group != null && join.instanceId() != null ? group.staticMemberId(join.instanceId()) : join.memberId();
+        long before = group != null && memberId != null && group.has(memberId)
+                ? group.member(memberId).joinBytes()
+                : 0;
+        long more = join.bytes() - before;
+        return more <= 0
+                || stored.memory()
+                        .mayGrow(groupId, group != null, more, join.from().nowMs());
+    }
+
+    /** Whether the heap allows an assignment. It always allows a small one, and one that is no larger than the last. */
+    boolean hasRoomFor(ClassicGroup group, Collection<byte[]> assignment, long nowMs) {
+        long bytes = assignment.stream().mapToLong(part -> part.length).sum();
+        long more = bytes - stored.assignmentBytes(group.id());
+        return more <= 0
+                || bytes <= group.size() * ClassicGroupMember.MIN_BYTES
+                || stored.memory().mayGrow(group.id(), true, more, nowMs);
     }
 
     /**
@@ -82,6 +112,7 @@ public final class ClassicGroups {
         ClassicGroup known = groups.get(group.id());
         if (known == group) {
             groups.remove(group.id());
+            known.countIn(null);
             known.die();
         }
     }

@@ -67,7 +67,8 @@ final class JoinPhase {
         if (!join.isNewMember() && groups.find(join.data().groupId()) == null) {
             return Errors.UNKNOWN_MEMBER_ID;
         }
-        return Errors.NONE;
+        // Clients retry after this error, so they join when there is room again.
+        return groups.hasRoomFor(join) ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
     private boolean hasRoomFor(ClassicGroup group, String memberId) {

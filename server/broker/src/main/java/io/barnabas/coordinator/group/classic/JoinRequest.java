@@ -58,6 +58,13 @@ record JoinRequest(
         return from.apiVersion() == 0 ? data.sessionTimeoutMs() : data.rebalanceTimeoutMs();
     }
 
+    /** The estimated heap that a member keeps of it. */
+    long bytes() {
+        int reasonLength = data.reason() == null ? 0 : data.reason().length();
+        return protocols.bytes()
+                + 2L * (from.clientId().length() + data.protocolType().length() + reasonLength);
+    }
+
     /** Why the client joins, for the log. */
     String reason() {
         return shown(data.reason());

@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
 import io.barnabas.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The protocols (assignors) of a member in its order of preference, each with the member's metadata. */
 record MemberProtocols(List<Protocol> all) {
+    /** The heap of a protocol and of its votes, without name and metadata. */
+    private static final long PROTOCOL_BYTES = 150;
+
+    /** The heap of a topic that the group has read, without its name. A subscription needs only two bytes for it. */
+    static final long TOPIC_BYTES = 80;
+
     record Protocol(String name, byte[] metadata) {}
 
     MemberProtocols {
@@ -60,6 +67,26 @@ record MemberProtocols(List<Protocol> all) {
             }
         }
         return true;
+    }
+
+    /** The estimated heap, with the topics that the group will read from one of the protocols. */
+    long bytes() {
+        long bytes = 0;
+        long ofTopics = 0;
+        for (Protocol protocol : all) {
+            bytes += PROTOCOL_BYTES + 2L * protocol.name.length() + protocol.metadata.length;
+            ofTopics = Math.max(ofTopics, bytesOfTopics(protocol.metadata));
+        }
+        return bytes + ofTopics;
+    }
+
+    /** The heap that the topics of a subscription will take once they are read, without their names. */
+    private static long bytesOfTopics(byte[] subscription) {
+        int count = subscription.length < Short.BYTES + Integer.BYTES
+                ? 0
+                : ByteBuffer.wrap(subscription).getInt(Short.BYTES);
+        // Other protocols have other data here.
+        return count < 0 || count > subscription.length / Short.BYTES ? 0 : TOPIC_BYTES * count;
     }
 
     /** The total size of the metadata in bytes. */

@@ -40,6 +40,13 @@ record SubscribedTopics(boolean known, Set<String> topics) {
         return new SubscribedTopics(true, topics);
     }
 
+    /** The estimated heap. */
+    long bytes() {
+        return topics.stream()
+                .mapToLong(topic -> MemberProtocols.TOPIC_BYTES + topic.length())
+                .sum();
+    }
+
     /** Unknown topics may be subscribed. */
     boolean mayContain(String topic) {
         return !known || topics.contains(topic);
@@ -55,7 +62,7 @@ record SubscribedTopics(boolean known, Set<String> topics) {
             return false;
         }
         int count = in.getInt();
-        if (count < 0) {
+        if (count < 0 || count > in.remaining() / Short.BYTES) {
             return false;
         }
         for (int i = 0; i < count; i++) {

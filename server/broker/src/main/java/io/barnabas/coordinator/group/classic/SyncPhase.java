@@ -132,6 +132,11 @@ final class SyncPhase {
     private void keep(GroupDecision decision, ClassicGroup group, Map<String, byte[]> assignment) {
         int generation = group.generation();
         long nowMs = decision.nowMs();
+        if (!groups.hasRoomFor(group, assignment.values(), nowMs)) {
+            assignments.fail(group, Errors.COORDINATOR_NOT_AVAILABLE);
+            rebalance.prepare(nowMs, group, "The heap has no room for its assignment");
+            return;
+        }
         group.setAssignmentInFlight(true);
         // If a member joins or leaves before it is written, a rebalance starts and the assignment is dropped.
         decision.write(

@@ -36,30 +36,14 @@ public final class ModernGroups {
     private final StoredGroups stored;
     private final GroupTimers timers;
 
-    private final GroupMemory memory;
-    private boolean active;
-
-    public ModernGroups(StoredGroups stored, GroupTimers timers, GroupMemory memory) {
+    public ModernGroups(StoredGroups stored, GroupTimers timers) {
         this.stored = stored;
         this.timers = timers;
-        this.memory = memory;
-    }
-
-    /** The groups count against the broker's memory from the end of the load to the unload. */
-    public void setActive(boolean nowActive) {
-        if (active != nowActive) {
-            long bytes =
-                    groups.values().stream().mapToLong(group -> group.bytes).sum();
-            memory.add(nowActive ? bytes : -bytes);
-            active = nowActive;
-        }
     }
 
     private void grow(ModernGroup group, long bytes) {
         group.bytes += bytes;
-        if (active) {
-            memory.add(bytes);
-        }
+        stored.memory().add(bytes);
     }
 
     public @Nullable ModernGroup find(String groupId) {

@@ -13,7 +13,7 @@ public record ModernParts(
         GroupTimers timers,
         GroupLogger log) {
     public static ModernParts create(ModernPorts ports, StoredGroups stored, GroupTimers timers, GroupLogger log) {
-        ModernGroups groups = new ModernGroups(stored, timers, ports.memory());
+        ModernGroups groups = new ModernGroups(stored, timers);
         TargetAssignments targets = new TargetAssignments(groups, ports, timers, log);
         return new ModernParts(groups, targets, new Members(groups, ports, targets, timers, log), ports, timers, log);
     }

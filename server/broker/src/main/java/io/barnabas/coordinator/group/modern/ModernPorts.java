@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.modern;
 
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupDecision;
+import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;
 import java.util.List;

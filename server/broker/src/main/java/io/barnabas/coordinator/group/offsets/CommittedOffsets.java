@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets of all groups of one partition of {@code __consumer_offsets}, committed ones and those of open
@@ -15,15 +17,49 @@ import java.util.Set;
  * record of each key, changes nothing.
  */
 public final class CommittedOffsets {
+    private static final long GROUP_BYTES = 200;
+
+    /** Open transactions may hold this much while the heap is full, which is about 5,000 offsets. */
+    private static final long RESERVED_PENDING_BYTES = 2 << 20;
+
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new HashMap<>();
-    private final PendingOffsets pending = new PendingOffsets();
+    private final PendingOffsets pending;
     private final UncommittedChanges uncommitted = new UncommittedChanges();
+    private final LongConsumer memory;
+
+    /** @param memory takes the changes of the estimated heap, in bytes */
+    public CommittedOffsets(LongConsumer memory) {
+        this.memory = memory;
+        this.pending = new PendingOffsets(memory);
+    }
 
     /** Applies an offset commit. Only for replay. */
     public void replayCommit(String groupId, TopicPartition partition, OffsetAndMetadata offset) {
-        OffsetAndMetadata before =
-                byGroup.computeIfAbsent(groupId, id -> new HashMap<>()).put(partition, offset);
-        uncommitted.add(offset.recordOffset(), groupId, partition, before, false);
+        uncommitted.add(offset.recordOffset(), groupId, partition, put(groupId, partition, offset), false);
+    }
+
+    /** Returns the offset that it replaces. */
+    private @Nullable OffsetAndMetadata put(String groupId, TopicPartition partition, OffsetAndMetadata offset) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = byGroup.computeIfAbsent(groupId, id -> new HashMap<>());
+        long ofGroup = offsets.isEmpty() ? bytesOfGroup(groupId) : 0;
+        OffsetAndMetadata before = offsets.put(partition, offset);
+        memory.accept(ofGroup + OffsetAndMetadata.bytesOf(offset) - OffsetAndMetadata.bytesOf(before));
+        return before;
+    }
+
+    private static long bytesOfGroup(String groupId) {
+        return GROUP_BYTES + 2L * groupId.length();
+    }
+
+    /** Whether a commit with this metadata takes more heap than the offset that it replaces, if any. */
+    public boolean needsRoom(String groupId, TopicPartition partition, @Nullable String metadata) {
+        return OffsetAndMetadata.bytes(metadata)
+                > OffsetAndMetadata.bytesOf(of(groupId).get(partition));
+    }
+
+    /** Whether this many further offsets in transactions fit into their reserve. */
+    public boolean fitPendingReserve(String groupId, int count) {
+        return pending.bytes() + count * PendingOffsets.bytesOfKey(groupId) <= RESERVED_PENDING_BYTES;
     }
 
     /** Applies a tombstone. It also removes the pending offsets that transactions wrote before it. Only for replay. */
@@ -32,7 +68,9 @@ public final class CommittedOffsets {
         OffsetAndMetadata before = offsets == null ? null : offsets.remove(partition);
         if (offsets != null && before != null) {
             uncommitted.add(recordOffset, groupId, partition, before, false);
+            memory.accept(-OffsetAndMetadata.bytesOf(before));
             if (offsets.isEmpty()) {
+                memory.accept(-bytesOfGroup(groupId));
                 byGroup.remove(groupId);
             }
         }
@@ -54,10 +92,9 @@ public final class CommittedOffsets {
     public void replayMarker(long producerId, long markerOffset, boolean committed) {
         pending.take(producerId, (groupId, partition, offset) -> {
             if (committed) {
-                Map<TopicPartition, OffsetAndMetadata> offsets =
-                        byGroup.computeIfAbsent(groupId, id -> new HashMap<>());
-                uncommitted.add(markerOffset, groupId, partition, offsets.get(partition), true);
-                offsets.merge(partition, offset, OffsetAndMetadata::newer);
+                OffsetAndMetadata before = of(groupId).get(partition);
+                uncommitted.add(markerOffset, groupId, partition, before, true);
+                put(groupId, partition, before == null ? offset : OffsetAndMetadata.newer(before, offset));
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.offsets;
 
 import io.barnabas.common.message.OffsetCommitValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A committed offset.
@@ -22,6 +23,12 @@ public record OffsetAndMetadata(
         long expireTimestampMs) {
     public static final long NO_TIMESTAMP = -1L;
 
+    /** The heap of an offset without metadata, with its entry in a map. */
+    private static final long BYTES = 140;
+
+    /** Shorter metadata counts as this long, so that it may vary while the heap is full. */
+    private static final int MIN_METADATA_LENGTH = 32;
+
     /** Converts a record of any version. */
     public static OffsetAndMetadata of(long recordOffset, OffsetCommitValue value) {
         return new OffsetAndMetadata(
@@ -32,6 +39,18 @@ public record OffsetAndMetadata(
                 value.metadata().isEmpty() ? "" : value.metadata(),
                 value.commitTimestamp(),
                 value.expireTimestamp());
+    }
+
+    /** The estimated heap of an offset with this metadata. */
+    static long bytes(@Nullable String metadata) {
+        return metadata == null || metadata.isEmpty()
+                ? BYTES
+                : BYTES + 40 + 2L * Math.max(MIN_METADATA_LENGTH, metadata.length());
+    }
+
+    /** The estimated heap; 0 for null. */
+    static long bytesOf(@Nullable OffsetAndMetadata offset) {
+        return offset == null ? 0 : bytes(offset.metadata);
     }
 
     /** Whichever was written later. */

@@ -6,12 +6,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Offsets committed in open transactions. They are stored by producer, because a transaction ends as a whole, and
  * counted by group.
  */
 final class PendingOffsets {
+    /** The heap that a pending offset takes in addition to a committed one, without the group's id. */
+    private static final long KEY_BYTES = 250;
+
     /** The group and partition of an offset. */
     private record Key(String groupId, TopicPartition partition) {}
 
@@ -25,11 +30,36 @@ final class PendingOffsets {
     /** How many producers have something pending, by group and partition. */
     private final Map<String, Map<TopicPartition, Integer>> byGroup = new HashMap<>();
 
+    private final LongConsumer memory;
+    private long bytes;
+
+    PendingOffsets(LongConsumer memory) {
+        this.memory = memory;
+    }
+
+    /** The estimated heap. */
+    long bytes() {
+        return bytes;
+    }
+
+    static long bytesOfKey(String groupId) {
+        return KEY_BYTES + 2L * groupId.length();
+    }
+
+    /** Counts an offset that was added (1) or removed (-1). Returns whether there is one. */
+    private boolean account(int sign, String groupId, @Nullable OffsetAndMetadata offset) {
+        long change = offset == null ? 0 : sign * (bytesOfKey(groupId) + OffsetAndMetadata.bytesOf(offset));
+        bytes += change;
+        memory.accept(change);
+        return offset != null;
+    }
+
     void put(long producerId, String groupId, TopicPartition partition, OffsetAndMetadata offset) {
         OffsetAndMetadata before = byProducer
                 .computeIfAbsent(producerId, id -> new LinkedHashMap<>())
                 .put(new Key(groupId, partition), offset);
-        if (before == null) {
+        account(1, groupId, offset);
+        if (!account(-1, groupId, before)) {
             byGroup.computeIfAbsent(groupId, id -> new HashMap<>()).merge(partition, 1, Integer::sum);
         }
     }
@@ -37,7 +67,7 @@ final class PendingOffsets {
     /** Forgets what one producer has pending there. */
     void remove(long producerId, String groupId, TopicPartition partition) {
         Map<Key, OffsetAndMetadata> pending = byProducer.get(producerId);
-        if (pending != null && pending.remove(new Key(groupId, partition)) != null) {
+        if (pending != null && account(-1, groupId, pending.remove(new Key(groupId, partition)))) {
             uncount(groupId, partition);
             if (pending.isEmpty()) {
                 byProducer.remove(producerId);
@@ -49,7 +79,7 @@ final class PendingOffsets {
     void removeAll(String groupId, TopicPartition partition) {
         if (has(groupId, partition)) {
             Key key = new Key(groupId, partition);
-            byProducer.values().removeIf(pending -> pending.remove(key) != null && pending.isEmpty());
+            byProducer.values().removeIf(pending -> account(-1, groupId, pending.remove(key)) && pending.isEmpty());
             byGroup.computeIfPresent(groupId, (id, partitions) -> {
                 partitions.remove(partition);
                 return partitions.isEmpty() ? null : partitions;
@@ -62,6 +92,7 @@ final class PendingOffsets {
         Map<Key, OffsetAndMetadata> pending = byProducer.remove(producerId);
         if (pending != null) {
             pending.forEach((key, offset) -> {
+                account(-1, key.groupId, offset);
                 uncount(key.groupId, key.partition);
                 receiver.accept(key.groupId, key.partition, offset);
             });

@@ -1,7 +1,7 @@
 package io.barnabas.server.coordinator.group;
 
 import io.barnabas.coordinator.group.assignor.Assignor;
-import io.barnabas.coordinator.group.modern.GroupMemory;
+import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.modern.GroupType;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.coordinator.share.ShareStateStore;

@@ -13,7 +13,7 @@ class CommittedOffsetsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final TopicPartition BILLS = new TopicPartition("bills", 0);
 
-    private final CommittedOffsets offsets = new CommittedOffsets();
+    private final CommittedOffsets offsets = new CommittedOffsets(bytes -> {});
 
     private static OffsetAndMetadata offset(long recordOffset, long offset) {
         return new OffsetAndMetadata(recordOffset, offset, -1, "", 0, OffsetAndMetadata.NO_TIMESTAMP);

@@ -15,9 +15,9 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
+import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
-import io.barnabas.coordinator.group.modern.GroupMemory;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.partition.InMemoryLog;
@@ -86,7 +86,8 @@ public final class OffsetsPartition implements OwnedPartition {
                         timer,
                         Uuid::randomUuid,
                         topic -> !absentTopics.contains(topic),
-                        new ModernPorts(() -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(0))),
+                        new ModernPorts(
+                                () -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(Long.MAX_VALUE))),
                 SERDE,
                 settings,
                 new ShardThreads(time, timers, loader));
