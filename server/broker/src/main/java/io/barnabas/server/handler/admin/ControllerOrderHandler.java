@@ -12,6 +12,7 @@ import io.barnabas.common.message.UpdateMetadataResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
@@ -135,9 +136,10 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
         LeaderAndIsrResponseData response = new LeaderAndIsrResponseData().setErrorCode(code);
         boolean byTopicId = version >= LEADER_AND_ISR_BY_TOPIC_ID;
         for (LeaderAndIsrRequestData.LeaderAndIsrTopicState topic : request.topicStates()) {
+            String name = byTopicId ? "" : repeatable(topic.topicName());
             List<LeaderAndIsrResponseData.LeaderAndIsrPartitionError> errors = forEach(
                     topic.partitionStates(), partition -> new LeaderAndIsrResponseData.LeaderAndIsrPartitionError()
-                            .setTopicName(byTopicId ? "" : topic.topicName())
+                            .setTopicName(name)
                             .setPartitionIndex(partition.partitionIndex())
                             .setErrorCode(code));
             if (byTopicId) {
@@ -170,8 +172,13 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
 
     private static StopReplicaResponseData.StopReplicaPartitionError stopped(String topic, int partition, short code) {
         return new StopReplicaResponseData.StopReplicaPartitionError()
-                .setTopicName(topic)
+                .setTopicName(repeatable(topic))
                 .setPartitionIndex(partition)
                 .setErrorCode(code);
+    }
+
+    /** The response repeats the name for each partition, so one that no topic can have is left out. */
+    private static String repeatable(String topic) {
+        return topic.length() <= TopicNames.MAX_LENGTH ? topic : "";
     }
 }

@@ -26,6 +26,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -113,14 +114,22 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             return;
         }
         Set<String> unknown = new LinkedHashSet<>(0);
+        Set<Object> named = new HashSet<>();
         for (MetadataRequestTopic topic : request.topics()) {
-            describe(context, image, topics, topic, response.topics(), unknown);
+            // Otherwise each repetition of a few bytes would add all partitions of the topic.
+            if (named.add(isById(topic) ? topic.topicId() : topic.name())) {
+                describe(context, image, topics, topic, response.topics(), unknown);
+            }
         }
         if (unknown.isEmpty()) {
             context.respond(response);
         } else {
             respondAboutUnknown(context, request, topics, response, unknown);
         }
+    }
+
+    private static boolean isById(MetadataRequestTopic topic) {
+        return topic.name() == null || !topic.topicId().equals(Uuid.ZERO_UUID);
     }
 
     private static void throwIfInvalid(MetadataRequestData request, short version) {
@@ -130,7 +139,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             return;
         }
         for (MetadataRequestTopic topic : request.topics()) {
-            if (topic.name() == null || !topic.topicId().equals(Uuid.ZERO_UUID)) {
+            if (isById(topic)) {
                 throw new ApiException(
                         Errors.INVALID_REQUEST, "Topic IDs are not supported in requests of version " + version);
             }
@@ -168,7 +177,7 @@ public final class MetadataHandler implements RequestHandler<MetadataRequestData
             MetadataRequestTopic asked,
             List<MetadataResponseTopic> answers,
             Set<String> unknown) {
-        if (asked.name() == null || !asked.topicId().equals(Uuid.ZERO_UUID)) {
+        if (isById(asked)) {
             String name = image.topicName(asked.topicId());
             TopicImage topic = name == null ? null : image.topic(name);
             if (topic == null) {

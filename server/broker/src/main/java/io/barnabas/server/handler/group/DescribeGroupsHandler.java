@@ -41,7 +41,8 @@ public final class DescribeGroupsHandler implements RequestHandler<DescribeGroup
     @Override
     public void handle(RequestContext context, DescribeGroupsRequestData request) {
         GroupRequest from = GroupHandler.requestOf(context, coordinator);
-        List<String> ids = request.groups();
+        // A group that is named many times is described once.
+        List<String> ids = request.groups().stream().distinct().toList();
         ShardResponses<DescribedGroup> responses = new ShardResponses<>(
                 ids.size(), answers -> context.respond(new DescribeGroupsResponseData().setGroups(answers)));
         for (int i = 0; i < ids.size(); i++) {

@@ -20,11 +20,14 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.server.coordinator.group.GroupCoordinator;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
+import io.barnabas.server.handler.NamedPartitions;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -64,6 +67,7 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
 
     @Override
     public void handle(RequestContext context, OffsetFetchRequestData request) {
+        dropRepetitions(request);
         if (context.apiVersion() == 0) {
             fetchFromStore(context, request);
             return;
@@ -104,6 +108,28 @@ public final class OffsetFetchHandler implements RequestHandler<OffsetFetchReque
                                         .setCommittedOffset(NO_OFFSET)
                                         .setMetadata("")
                                         .setErrorCode(error.code())))));
+    }
+
+    /** The answer to a group can be large, and an offset has up to 4 KB of metadata. */
+    private static void dropRepetitions(OffsetFetchRequestData request) {
+        if (request.topics() != null) {
+            NamedPartitions named = new NamedPartitions();
+            request.topics()
+                    .forEach(topic ->
+                            topic.setPartitionIndexes(named.withoutRepeated(topic.name(), topic.partitionIndexes())));
+        }
+        Set<String> groupIds = new HashSet<>();
+        request.setGroups(request.groups().stream()
+                .filter(group -> groupIds.add(group.groupId()))
+                .toList());
+        for (OffsetFetchRequestGroup group : request.groups()) {
+            if (group.topics() != null) {
+                NamedPartitions named = new NamedPartitions();
+                group.topics()
+                        .forEach(topic -> topic.setPartitionIndexes(
+                                named.withoutRepeated(topic.name(), topic.partitionIndexes())));
+            }
+        }
     }
 
     private void fetchFromStore(RequestContext context, OffsetFetchRequestData request) {

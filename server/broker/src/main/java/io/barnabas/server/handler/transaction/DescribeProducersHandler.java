@@ -2,6 +2,7 @@ package io.barnabas.server.handler.transaction;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.common.ClientText;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DescribeProducersRequestData;
@@ -15,6 +16,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.TopicNames;
+import io.barnabas.server.handler.NamedPartitions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
@@ -47,17 +49,20 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
     @Override
     public void handle(RequestContext context, DescribeProducersRequestData request) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
+        NamedPartitions named = new NamedPartitions();
         for (TopicRequest topic : request.topics()) {
             TopicResponse answer = new TopicResponse().setName(topic.name());
             response.topics().add(answer);
-            boolean allowed = context.authorize(AclOperation.READ, ResourceType.TOPIC, topic.name());
-            for (int index : topic.partitionIndexes()) {
-                answer.partitions()
-                        .add(
-                                allowed
-                                        ? describe(topic.name(), index)
-                                        : failed(index, Errors.TOPIC_AUTHORIZATION_FAILED));
+            if (!context.authorize(AclOperation.READ, ResourceType.TOPIC, topic.name())) {
+                answer.setPartitions(
+                        forEach(topic.partitionIndexes(), index -> failed(index, Errors.TOPIC_AUTHORIZATION_FAILED)));
+                continue;
             }
+            // The text is repeated for each partition.
+            String invalid = TopicNames.whyInvalid(ClientText.shorten(topic.name()));
+            answer.setPartitions(forEach(
+                    named.withoutRepeated(topic.name(), topic.partitionIndexes()),
+                    index -> describe(topic.name(), index, invalid)));
         }
         context.respond(response);
     }
@@ -81,9 +86,9 @@ public final class DescribeProducersHandler implements RequestHandler<DescribePr
                 .setErrorMessage(error.message());
     }
 
-    private PartitionResponse describe(String topic, int index) {
+    /** @param invalid what is wrong with the name, or null */
+    private PartitionResponse describe(String topic, int index, String invalid) {
         PartitionResponse answer = new PartitionResponse().setPartitionIndex(index);
-        String invalid = TopicNames.whyInvalid(topic);
         if (invalid != null) {
             return answer.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code()).setErrorMessage(invalid);
         }

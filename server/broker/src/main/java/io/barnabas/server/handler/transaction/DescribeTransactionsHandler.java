@@ -37,7 +37,8 @@ public final class DescribeTransactionsHandler implements RequestHandler<Describ
 
     @Override
     public void handle(RequestContext context, DescribeTransactionsRequestData request) {
-        List<String> ids = request.transactionalIds();
+        // A transaction that is named many times is described once.
+        List<String> ids = request.transactionalIds().stream().distinct().toList();
         ShardResponses<TransactionState> responses = new ShardResponses<>(
                 ids.size(),
                 states -> context.authorizing(() -> context.respond(new DescribeTransactionsResponseData()
