@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Reads the protocol's types from a buffer that a peer has filled. It checks every count and length against the
- * remaining bytes before it allocates. So the memory it takes is a small multiple of the bytes that are there.
+ * remaining bytes before it allocates. So the memory it takes is a small multiple of the bytes that are there. For a broker
+ * it also estimates and limits the heap of a request: see {@link #heapBytes}.
  *
  * <p>{@code field} names the field in error messages. {@code flexible} selects compact lengths instead of the older
  * fixed-width ones. All methods throw {@link SchemaException} for malformed input.
@@ -30,6 +31,11 @@ public final class MessageReader {
 
     static final int BYTES_PER_FURTHER_ELEMENT = 16;
 
+    // A broker repeats most elements and names of a request in its own objects and in the response.
+    private static final int HEAP_PER_ELEMENT = 512;
+    private static final int HEAP_PER_NUMBER = 256;
+    private static final int HEAP_PER_TEXT_BYTE = 4;
+
     private static final int MAX_STRING_LENGTH = Short.MAX_VALUE;
     private static final int MAX_FIRST_CAPACITY = 256;
     private static final int UUID_SIZE = 16;
@@ -40,6 +46,8 @@ public final class MessageReader {
     private int unknownTaggedFields;
     private int elementsLeft;
     private int textBytesLeft = Integer.MAX_VALUE;
+    private long heapBytes = HEAP_PER_ELEMENT;
+    private long maxHeapBytes = Long.MAX_VALUE;
 
     /**
      * Reads like {@link #MessageReader(ByteBuf)}, but refuses a message with more than {@code maxElements} structs and strings in
@@ -64,6 +72,24 @@ public final class MessageReader {
     /** Refuses a message with more bytes of text than this. Text is copied to the heap, and records are not. */
     public void limitText(int maxBytes) {
         textBytesLeft = maxBytes;
+    }
+
+    /** Refuses a message as soon as its {@link #heapBytes} would exceed this. */
+    public void limitHeap(long maxBytes) {
+        maxHeapBytes = maxBytes;
+    }
+
+    /** An estimate of the heap that a broker needs for what was read, and for the parts of the response that answer it. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    private void countHeap(String field, int count, int bytesEach) {
+        heapBytes += (long) Math.max(count, 0) * bytesEach;
+        if (heapBytes > maxHeapBytes) {
+            throw new SchemaException("The message needs more than the " + maxHeapBytes
+                    + " bytes of heap that one request may have, at " + field);
+        }
     }
 
     /** Bytes not read yet; inside a tagged field, those of the field. */
@@ -175,6 +201,7 @@ public final class MessageReader {
         if (textBytesLeft < 0) {
             throw new SchemaException("The message has too much text, at " + field);
         }
+        countHeap(field, length, HEAP_PER_TEXT_BYTE);
         String text = buffer.toString(buffer.readerIndex(), length, StandardCharsets.UTF_8);
         // An invalid byte becomes a character of three bytes. Responses and records must be able to repeat the text.
         if (length > MAX_STRING_LENGTH / 3 && ByteBufUtil.utf8Bytes(text) > MAX_STRING_LENGTH) {
@@ -187,10 +214,11 @@ public final class MessageReader {
     /** Bytes, copied, or null. */
     public byte[] readBytes(String field, boolean flexible, boolean nullable) {
         int length = readLength(field, flexible, nullable, 1);
-        return length < 0 ? null : copy(length);
+        return length < 0 ? null : copy(field, length);
     }
 
-    private byte[] copy(int length) {
+    private byte[] copy(String field, int length) {
+        countHeap(field, length, 1);
         if (length == 0) {
             return EMPTY_BYTES;
         }
@@ -252,6 +280,13 @@ public final class MessageReader {
                     field + " claims " + count + " elements, more than a message of this size may have");
         }
         elementsLeft -= Math.max(count, 0);
+        countHeap(field, count, HEAP_PER_ELEMENT);
+        return count;
+    }
+
+    private int readNumberCount(String field, boolean flexible, boolean nullable, int size) {
+        int count = readLength(field, flexible, nullable, size);
+        countHeap(field, count, HEAP_PER_NUMBER);
         return count;
     }
 
@@ -266,7 +301,7 @@ public final class MessageReader {
 
     /** An array of int8, or null. */
     public List<Byte> readByteList(String field, boolean flexible, boolean nullable) {
-        int count = readLength(field, flexible, nullable, Byte.BYTES);
+        int count = readNumberCount(field, flexible, nullable, Byte.BYTES);
         List<Byte> list = newList(count);
         for (int i = 0; i < count; i++) {
             list.add(readByte(field));
@@ -276,7 +311,7 @@ public final class MessageReader {
 
     /** An array of int32, or null. */
     public List<Integer> readIntList(String field, boolean flexible, boolean nullable) {
-        int count = readLength(field, flexible, nullable, Integer.BYTES);
+        int count = readNumberCount(field, flexible, nullable, Integer.BYTES);
         List<Integer> list = newList(count);
         for (int i = 0; i < count; i++) {
             list.add(readInt(field));
@@ -286,7 +321,7 @@ public final class MessageReader {
 
     /** An array of int64, or null. */
     public List<Long> readLongList(String field, boolean flexible, boolean nullable) {
-        int count = readLength(field, flexible, nullable, Long.BYTES);
+        int count = readNumberCount(field, flexible, nullable, Long.BYTES);
         List<Long> list = newList(count);
         for (int i = 0; i < count; i++) {
             list.add(readLong(field));
@@ -296,7 +331,7 @@ public final class MessageReader {
 
     /** An array of uuids, or null. */
     public List<Uuid> readUuidList(String field, boolean flexible, boolean nullable) {
-        int count = readLength(field, flexible, nullable, UUID_SIZE);
+        int count = readNumberCount(field, flexible, nullable, UUID_SIZE);
         List<Uuid> list = newList(count);
         for (int i = 0; i < count; i++) {
             list.add(readUuid(field));
@@ -381,7 +416,8 @@ public final class MessageReader {
             throw new SchemaException("The message has more than " + MAX_TAGGED_FIELDS + " unknown tagged fields");
         }
         List<RawTaggedField> list = fields == null ? new ArrayList<>(1) : fields;
-        list.add(new RawTaggedField(tag, copy(size)));
+        countHeap("a tagged field", 1, HEAP_PER_NUMBER);
+        list.add(new RawTaggedField(tag, copy("a tagged field", size)));
         return list;
     }
 }

@@ -24,6 +24,7 @@ public class MessageWriter {
     private static final int ONE_BYTE_VARINT_LIMIT = 0x80;
 
     private ByteBuf buffer;
+    private long elements;
 
     /** Appends at the buffer's writer index; the buffer must be able to grow. */
     public MessageWriter(ByteBuf buffer) {
@@ -45,6 +46,11 @@ public class MessageWriter {
     /** The buffer written to. */
     public final ByteBuf buffer() {
         return buffer;
+    }
+
+    /** The number of elements in all arrays that were written. */
+    public final long elements() {
+        return elements;
     }
 
     /** Continues in another buffer; for {@link #appendRecords} of a subclass. */
@@ -199,6 +205,7 @@ public class MessageWriter {
     public final boolean writeArrayCount(String field, List<?> value, boolean flexible, boolean nullable) {
         boolean isNull = isNull(field, value, nullable);
         writeLength(isNull ? -1 : value.size(), flexible);
+        elements += isNull ? 0 : value.size();
         return !isNull;
     }
 

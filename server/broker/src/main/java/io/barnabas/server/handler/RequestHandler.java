@@ -72,6 +72,14 @@ public interface RequestHandler<Q extends ApiMessage> {
     }
 
     /**
+     * An estimate of the heap for the parts of a response that do not correspond to elements of the request. The request waits
+     * until its user has that much.
+     */
+    default long responseHeapBytes(Q request) {
+        return 0;
+    }
+
+    /**
      * Serves one request.
      *
      * @param context the client, and the methods that end the request

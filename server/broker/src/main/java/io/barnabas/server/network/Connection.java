@@ -15,7 +15,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -38,6 +37,7 @@ import org.slf4j.LoggerFactory;
  *   <li>fewer than {@link #MAX_IN_FLIGHT} responses are outstanding,
  *   <li>the client is within its quotas, or has waited long enough,
  *   <li>the client takes its responses: what is written and not yet sent is below the channel's water mark,
+ *   <li>its user has heap left for it,
  *   <li>shared memory is not exceeded, or this connection waits for no answer (so it cannot wait for itself).
  * </ul>
  * Until then bytes that arrive stay where they are; reading stops with the first of them ({@link #updateReading}), so
@@ -63,6 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private final LoginGate gate;
     private final ConnectionMetrics metrics;
     private final ConnectionTimer timer;
+    private final UnsentResponses unsent;
 
     private final ResponseOrderer orderer = new ResponseOrderer();
     private final ActivityWatch watch = new ActivityWatch();
@@ -93,7 +94,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.receiveAllocator = new FrameReceiveAllocator(accumulator);
         this.gate = new LoginGate(services, listener.security(), this, channel);
         this.metrics = services.metrics().ofConnection(channel.eventLoop(), listener.listenerName());
-        this.timer = new ConnectionTimer(services.handlers().observer(), channel, services.time());
+        this.timer = new ConnectionTimer(services.handlers().observer(), services.time());
+        this.unsent = new UnsentResponses(channel, services.memory(), timer);
     }
 
     @Override
@@ -165,7 +167,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** A producer with acks=0 closes its connection without waiting, so requests that have arrived must still begin. */
     private void onEndOfInput() {
-        if (state.beginsRequests() && accumulator.bufferedBytes() > 0) {
+        if (state.beginsRequests() && (accumulator.bufferedBytes() > 0 || memory.hasPostponed())) {
             state = state.onEndedByClient();
             beginRequests();
         } else {
@@ -249,6 +251,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             sendCompleted(request);
         } catch (RuntimeException | Error e) {
             closeAfter(e);
+            orderer.dropCompleted();
         }
         beginRequests();
     }
@@ -312,10 +315,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         boolean holdsPartialRequest = memory.heldBytes() > 0 && !waitsForUs;
         boolean stalled = watch.isStalled(holdsPartialRequest ? accumulator.bufferedBytes() : -1, nowNs);
         if (stalled && memory.isWanted()) {
-            closeFor("it holds " + memory.heldBytes() + " bytes for a request of " + accumulator.announcedBytes()
-                    + " bytes of which " + accumulator.bufferedBytes()
-                    + " have arrived, without progress, while other connections wait for memory");
-        } else if (watch.isIdle(nowNs, services.maxIdleNs(), pendingProgress())) {
+            closeFor(memory.describeStall(accumulator));
+        } else if (unsent.isStalled(gate.principal(), nowNs)) {
+            closeFor("it does not read its responses, and its user has much memory in unread responses");
+        } else if (watch.isIdle(nowNs, services.maxIdleNs(), unsent.progress())) {
             LOG.debug("Closing idle connection {}", id());
             close();
         }
@@ -424,6 +427,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         activity = activity.onDispatch();
         try {
             while (canBegin()) {
+                if (memory.hasPostponed()) {
+                    services.dispatcher().resume(this, memory.takePostponed());
+                    continue;
+                }
                 ByteBuf frame = accumulator.next();
                 if (frame == null) {
                     if (state == ConnectionState.ENDED_BY_CLIENT && !accumulator.isWaiting()) {
@@ -431,10 +438,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                     }
                     break;
                 }
-                if (takenByGate(frame)) {
-                    continue;
+                if (!takenByGate(frame)) {
+                    services.dispatcher().dispatch(this, frame, accumulator.takeReservedBytes());
                 }
-                services.dispatcher().dispatch(this, frame, accumulator.takeReservedBytes());
             }
         } catch (InvalidFrameException e) {
             closeFor(e.getMessage() + ": "
@@ -471,6 +477,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 && mute == null
                 && state.beginsRequests()
                 && !gate.isBusy()
+                && !memory.waitsForHeap()
                 && outstanding < MAX_IN_FLIGHT
                 && channel.isWritable()
                 && (outstanding == 0 || !memory.isExceeded());
@@ -541,7 +548,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private RuntimeException encode(InFlightRequest request) {
         try {
             int bytes = services.encoder()
-                    .write(channel, request.responseHeader(), request.response(), request.responseVersion());
+                    .write(channel, request.responseHeader(), request.response(), request.responseVersion(), unsent);
+            unsent.add(request.heapBytes(), 0);
             metrics.onSent(bytes);
             timer.onWritten(request, bytes);
             return null;
@@ -553,8 +561,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private void maybeFlush() {
         if (flushState.hasResponses()) {
             flushState = flushState.onFlushed();
-            channel.flush();
-            timer.onFlushed();
+            if (!unsent.flush(gate.principal())) {
+                closeFor("its user has no memory left for unread responses");
+            }
         }
         if (state.isDraining() && orderer.size() == 0) {
             boolean lingering = state == ConnectionState.LINGERING;
@@ -579,13 +588,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             services.sweeperOf(channel.eventLoop()).muted().remove(mute);
             memory.close();
             accumulator.close();
-            timer.onClosed();
+            timer.onFlushed();
         }
-    }
-
-    private long pendingProgress() {
-        ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
-        return outbound == null ? 0 : outbound.totalPendingWriteBytes() + outbound.currentProgress();
     }
 
     private InetSocketAddress remoteAddress() {

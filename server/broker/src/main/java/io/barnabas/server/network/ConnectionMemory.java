@@ -1,17 +1,23 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.network.FrameMemory;
+import io.netty.buffer.ByteBuf;
 
 /**
  * The memory that one connection holds for the frame it receives. The client and the frame's size decide which of the {@link
- * MemoryPools} it comes from.
+ * MemoryPools} it comes from. It also keeps a complete frame that waits for heap.
  */
 final class ConnectionMemory implements FrameMemory {
+    /** A request that is read again when its heap is granted. Until then it has no objects. */
+    record Postponed(ByteBuf frame, int reservedBytes, FairMemory.Claim heap) {}
+
     private final Runnable wakeUp;
     private MemoryPools.Halves pools;
     private MemoryLease usual;
     private MemoryLease large;
     private MemoryLease ofArrivingFrame;
+    private Postponed postponed;
 
     ConnectionMemory(MemoryPools.Halves pools, Runnable wakeUp) {
         this.wakeUp = wakeUp;
@@ -62,8 +68,47 @@ final class ConnectionMemory implements FrameMemory {
         return (ofArrivingFrame == large ? pools.large() : pools.usual()).hasWaiting();
     }
 
+    /** Takes the heap of a request and returns true, or keeps its frame until the heap is granted. */
+    boolean takeOrPostpone(FairMemory.Claim heap, ByteBuf frame, int reservedBytes) {
+        if (!heap.takeOrWait(wakeUp)) {
+            postponed = new Postponed(frame, reservedBytes, heap);
+        }
+        return postponed == null;
+    }
+
+    boolean hasPostponed() {
+        return postponed != null;
+    }
+
+    boolean waitsForHeap() {
+        return postponed != null && !postponed.heap().isGranted();
+    }
+
+    /** Hands the postponed request over to the caller. */
+    Postponed takePostponed() {
+        Postponed taken = postponed;
+        postponed = null;
+        return taken;
+    }
+
+    /** The reason to close a connection that holds wanted memory. */
+    String describeStall(FrameAccumulator accumulator) {
+        String request = postponed != null
+                ? "that waits for heap"
+                : "of " + accumulator.announcedBytes() + " bytes of which " + accumulator.bufferedBytes()
+                        + " have arrived";
+        return "it holds " + heldBytes() + " bytes for a request " + request
+                + ", without progress, while other connections wait for memory";
+    }
+
     /** Cancels any wait for memory when the connection is closed. */
     void close() {
+        if (postponed != null) {
+            Postponed dropped = takePostponed();
+            dropped.heap().release();
+            dropped.frame().release();
+            release(dropped.reservedBytes());
+        }
         usual.close();
         large.close();
     }

@@ -3,10 +3,7 @@ package io.barnabas.server.network;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.RequestObserver;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
+import io.netty.channel.ChannelFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +16,6 @@ final class ConnectionTimer {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.Processor");
 
     private final RequestObserver observer;
-    private final Channel channel;
     private final Time time;
     /** The time of the last step on the event loop. */
     private long nowNs;
@@ -30,9 +26,8 @@ final class ConnectionTimer {
 
     private TimedRequest lastWritten;
 
-    ConnectionTimer(RequestObserver observer, Channel channel, Time time) {
+    ConnectionTimer(RequestObserver observer, Time time) {
         this.observer = observer;
-        this.channel = channel;
         this.time = time;
     }
 
@@ -77,30 +72,18 @@ final class ConnectionTimer {
         end(request, nowNs);
     }
 
-    /** The channel was flushed. If the socket has not taken everything, the responses end when it has. */
+    /** The written responses end now: the socket has taken them, or the connection is closed. */
     void onFlushed() {
         TimedRequest flushed = takeWritten();
-        if (flushed == null) {
-            return;
-        }
-        ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
-        if (outbound == null || outbound.isEmpty()) {
+        if (flushed != null) {
             endAll(flushed);
-            return;
         }
-        ChannelPromise sent = channel.newPromise();
-        sent.addListener(done -> endAll(flushed));
-        // Not through the pipeline, because TLS would encrypt it.
-        channel.unsafe().write(Unpooled.EMPTY_BUFFER, sent);
-        channel.unsafe().flush();
     }
 
-    /** The connection is closed. Responses that are not flushed are lost. */
-    void onClosed() {
-        TimedRequest lost = takeWritten();
-        if (lost != null) {
-            endAll(lost);
-        }
+    /** The socket has not taken all written responses. They end when it has. */
+    void onFlushedPartly(ChannelFuture sent) {
+        TimedRequest flushed = takeWritten();
+        sent.addListener(done -> endAll(flushed));
     }
 
     private TimedRequest takeWritten() {

@@ -58,6 +58,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private volatile ByteBuf frame;
     private volatile int reservedBytes;
     private MemoryLease lease;
+    private final long heapBytes;
+    /** Null if the request's heap is not counted. */
+    private FairMemory.Claim heap;
 
     private volatile int state = OPEN;
     private ApiMessage response;
@@ -76,7 +79,8 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
             ApiMessage request,
             ByteBuf frame,
             int requestBytes,
-            int bodyBytes) {
+            int bodyBytes,
+            long heapBytes) {
         this.connection = connection;
         this.handler = handler;
         this.header = header;
@@ -84,6 +88,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         this.frame = frame;
         this.requestBytes = requestBytes;
         this.bodyBytes = bodyBytes;
+        this.heapBytes = heapBytes;
     }
 
     RequestHandler<ApiMessage> handler() {
@@ -251,6 +256,22 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         lease = from;
         // Written last and volatile: a thread that sees the bytes also sees the lease to return them to.
         reservedBytes = bytes;
+    }
+
+    /** See {@link io.barnabas.common.protocol.MessageReader#heapBytes}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Keeps the granted heap until {@link #releaseHeap}. */
+    void holdHeap(FairMemory.Claim granted) {
+        heap = granted;
+    }
+
+    void releaseHeap() {
+        if (heap != null) {
+            heap.release();
+        }
     }
 
     /** Completes the ended request on the connection's thread. */

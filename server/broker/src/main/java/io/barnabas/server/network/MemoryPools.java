@@ -6,13 +6,22 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.List;
 
 /**
- * The memory for requests. Clients without a name have their own, so that an open listener cannot delay the users of another one.
+ * The memory for requests and responses. Clients without a name have their own for the bytes of requests, so that an open listener cannot delay the users of another one.
  *
  * @param users for authenticated clients
  * @param anonymous for clients of listeners that admit them without credentials
  * @param uncounted for connections before their authentication, which {@link LoginMemory} limits. It never makes them wait
+ * @param requestHeap for the objects of requests and their responses, until the responses are encoded
+ * @param responseHeap for the same objects while the responses are being sent
+ * @param responseBuffers for the bytes of responses that are being sent
  */
-record MemoryPools(Halves users, Halves anonymous, Halves uncounted) {
+record MemoryPools(
+        Halves users,
+        Halves anonymous,
+        Halves uncounted,
+        FairMemory requestHeap,
+        FairMemory responseHeap,
+        FairMemory responseBuffers) {
     /** 1 MiB of records, the default of max.request.size, and room for the fields around them. */
     static final int MAX_USUAL_BYTES = 1024 * 1024 + 64 * 1024;
 
@@ -33,13 +42,23 @@ record MemoryPools(Halves users, Halves anonymous, Halves uncounted) {
 
     /** Pools with a capacity of {@code queued.max.request.bytes} for each kind of client. */
     static MemoryPools of(RequestLimits limits, Time time) {
-        long bytes = limits.queuedMaxRequestBytes() > 0
-                ? limits.queuedMaxRequestBytes()
-                : RequestMemory.defaultCapacity(PlatformDependent.maxDirectMemory());
-        return new MemoryPools(new Halves(bytes, time), new Halves(bytes, time), new Halves(Long.MAX_VALUE, time));
+        return of(limits, Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(), time);
     }
 
-    /** The pools that have a limit. */
+    static MemoryPools of(RequestLimits limits, long maxHeapBytes, long maxDirectBytes, Time time) {
+        long bytes = limits.queuedMaxRequestBytes() > 0
+                ? limits.queuedMaxRequestBytes()
+                : RequestMemory.defaultCapacity(maxDirectBytes);
+        return new MemoryPools(
+                new Halves(bytes, time),
+                new Halves(bytes, time),
+                new Halves(Long.MAX_VALUE, time),
+                new FairMemory(maxHeapBytes / 4),
+                new FairMemory(maxHeapBytes / 32),
+                new FairMemory(maxDirectBytes / 4));
+    }
+
+    /** The pools for the bytes of requests that have a limit. */
     List<RequestMemory> counted() {
         return List.of(users.usual(), users.large(), anonymous.usual(), anonymous.large());
     }
@@ -56,7 +75,7 @@ record MemoryPools(Halves users, Halves anonymous, Halves uncounted) {
 
     /** Connections that wait for memory. */
     int waiting() {
-        return counted().stream().mapToInt(RequestMemory::waiting).sum();
+        return counted().stream().mapToInt(RequestMemory::waiting).sum() + requestHeap.waiting();
     }
 
     /** The recent part of the time in which requests waited for memory, from 0 to 1. */

@@ -88,6 +88,11 @@ final class PluginDispatcher {
         return true;
     }
 
+    /** Whether the authorizer has allowed ClusterAction to the sender before. */
+    boolean isKnownBroker(InFlightRequest request) {
+        return knownBrokers.contains(new Sender(request.principal(), request.clientAddress()));
+    }
+
     /** Whether the sender is a broker. This only selects the threads: the handler asks again. */
     private boolean check(Sender sender, InFlightRequest request) {
         // One thread for each sender, so that a client for which the plugin hangs cannot keep new brokers out.

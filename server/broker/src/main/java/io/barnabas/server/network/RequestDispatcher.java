@@ -15,6 +15,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.request.BrokerRequests;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
@@ -34,13 +35,21 @@ final class RequestDispatcher {
     private static final int VERSION_INDEX = 2;
     private static final int CORRELATION_INDEX = 4;
 
+    /** A request that needs less heap is not counted and never waits. That is about 60 partitions. */
+    private static final int FREE_HEAP_BYTES = 32 * 1024;
+
+    /** A request for brokers from another sender gets this part of the usual limit. The threads of plugins read it uncounted. */
+    private static final int UNAUTHORIZED_SHARES = 8;
+
     private final RequestHandlers handlers;
+    private final FairMemory heap;
 
     /** Null unless requests wait for plugins. */
     private final PluginDispatcher plugins;
 
-    RequestDispatcher(RequestHandlers handlers, Time time) {
+    RequestDispatcher(RequestHandlers handlers, FairMemory heap, Time time) {
         this.handlers = handlers;
+        this.heap = heap;
         this.plugins = handlers.authorizer().mayBlock() || handlers.quotas().hasCallback()
                 ? new PluginDispatcher(handlers, time)
                 : null;
@@ -67,26 +76,64 @@ final class RequestDispatcher {
     }
 
     /**
-     * Parses a request and calls its handler.
+     * Parses a request and calls its handler, or postpones both until there is heap for it.
      *
      * @param frame the request's bytes; this method or the request owns the reference from now on
      * @param reservedBytes the shared memory reserved for the frame; released together with it
      * @throws InvalidRequestException or a SchemaException when the bytes are not a request that is served
      */
     void dispatch(Connection connection, ByteBuf frame, int reservedBytes) {
+        dispatch(connection, frame, reservedBytes, null);
+    }
+
+    /** Continues with a request whose heap has been granted. */
+    void resume(Connection connection, ConnectionMemory.Postponed request) {
+        dispatch(connection, request.frame(), request.reservedBytes(), request.heap());
+    }
+
+    private void dispatch(Connection connection, ByteBuf frame, int reservedBytes, FairMemory.Claim granted) {
         MemoryLease lease = connection.memory().ofArrivingFrame();
-        InFlightRequest request = null;
+        int start = frame.readerIndex();
+        FairMemory.Claim claim = granted;
+        InFlightRequest request;
         try {
             request = read(connection, frame);
-        } finally {
-            if (request == null) {
-                frame.release();
-                lease.release(reservedBytes);
+            if (claim == null && isCounted(request)) {
+                claim = heap.claim(request.principal(), request.heapBytes());
+                if (!connection.memory().takeOrPostpone(claim, frame.readerIndex(start), reservedBytes)) {
+                    return;
+                }
             }
+        } catch (RuntimeException | Error e) {
+            frame.release();
+            lease.release(reservedBytes);
+            if (claim != null) {
+                claim.release();
+            }
+            throw e;
         }
+        request.holdHeap(claim);
         if (reservedBytes > 0) {
             request.reserved(reservedBytes, lease);
         }
+        begin(connection, request, frame);
+    }
+
+    /**
+     * Brokers never wait for heap, because the requests that hold it may wait for replication. {@link LoginMemory} counts the
+     * requests of a login.
+     */
+    private boolean isCounted(InFlightRequest request) {
+        if (request.heapBytes() <= FREE_HEAP_BYTES
+                || !request.connection().gate().isPrincipalKnown()) {
+            return false;
+        }
+        return handlers.authorizer().mayBlock()
+                ? !(BrokerRequests.claims(request, request.request()) && plugins.isKnownBroker(request))
+                : !BrokerRequests.isFromBroker(request, request.request());
+    }
+
+    private void begin(Connection connection, InFlightRequest request, ByteBuf frame) {
         if (plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
             return;
         }
@@ -116,14 +163,17 @@ final class RequestDispatcher {
         if (isReadLater(handler, bytes)) {
             MessageReader reader = new MessageReader(frame.duplicate());
             RequestHeader header = RequestHeader.read(reader);
-            return new InFlightRequest(connection, handler, header, message, frame, bytes, reader.remaining());
+            return new InFlightRequest(
+                    connection, handler, header, message, frame, bytes, reader.remaining(), reader.heapBytes());
         }
         boolean unauthorized = mayExceedLimits(handler, bytes) && lacksClusterAction(connection, handler.apiKey());
         MessageReader reader = reader(handler, frame, unauthorized);
         RequestHeader header = RequestHeader.read(reader);
         int bodyBytes = reader.remaining();
         message.read(reader, header.apiVersion());
-        return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes);
+        // A request with a larger response than that is served alone.
+        long heapBytes = Math.min(reader.heapBytes() + handler.responseHeapBytes(message), heap.share());
+        return new InFlightRequest(connection, handler, header, message, frame, bytes, bodyBytes, heapBytes);
     }
 
     /** Returns the work that reads the request on a plugin's thread, or null if it is read. */
@@ -151,13 +201,18 @@ final class RequestDispatcher {
         return handler.apiKey().clusterAction && frameBytes > RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS;
     }
 
-    private static MessageReader reader(RequestHandler<ApiMessage> handler, ByteBuf frame, boolean unauthorized) {
+    private MessageReader reader(RequestHandler<ApiMessage> handler, ByteBuf frame, boolean unauthorized) {
         throwIfTooLarge(handler, frame.readableBytes(), unauthorized);
         int maxElements = unauthorized ? RequestHandler.DEFAULT_MAX_REQUEST_ELEMENTS : handler.maxRequestElements();
         MessageReader reader = new MessageReader(frame, maxElements);
         if (!handler.apiKey().clusterAction) {
             // A Produce may be larger only because of its records.
             reader.limitText(RequestHandler.DEFAULT_MAX_REQUEST_BYTES);
+        }
+        if (unauthorized) {
+            reader.limitHeap(heap.share() / UNAUTHORIZED_SHARES);
+        } else if (!mayExceedLimits(handler, frame.readableBytes())) {
+            reader.limitHeap(heap.share());
         }
         return reader;
     }
@@ -202,7 +257,14 @@ final class RequestDispatcher {
         int correlationId = frame.getInt(frame.readerIndex() + CORRELATION_INDEX);
         RequestHeader header = new RequestHeader(handler.apiKey().id, version, correlationId, null);
         return new InFlightRequest(
-                connection, handler, header, new ApiVersionsRequestData(), frame, frame.readableBytes(), 0);
+                connection,
+                handler,
+                header,
+                new ApiVersionsRequestData(),
+                frame,
+                frame.readableBytes(),
+                0,
+                FREE_HEAP_BYTES);
     }
 
     private RequestHandler<ApiMessage> handlerOf(ByteBuf frame) {

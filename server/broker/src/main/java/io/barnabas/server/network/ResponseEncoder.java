@@ -15,19 +15,29 @@ final class ResponseEncoder {
     private static final int MIN_GUESS_BYTES = 128;
     private static final int MAX_GUESS_BYTES = 64 * 1024;
 
+    /** An estimate for an element of a response's arrays, with its error message. */
+    private static final int HEAP_PER_ELEMENT = 256;
+
+    private final int maxBytes;
+
     /** The size of the last response of each API, as a guess for the next. Races only make a guess worse. */
     private final int[] guesses = new int[ApiKeys.values().length];
+
+    /** @param maxBytes the limit for a response, without the records that stay in their files */
+    ResponseEncoder(long maxBytes) {
+        this.maxBytes = (int) Math.min(maxBytes, Integer.MAX_VALUE);
+    }
 
     /**
      * Writes a response, without flushing. Nothing has been written when this throws.
      *
      * @return the size of the response without its length, bytes
-     * @throws RuntimeException when the response cannot be written in this version, which is a bug of its handler, or when
-     *     its records have left their file
+     * @throws RuntimeException when the response is too large, cannot be written in this version, which is a bug of its
+     *     handler, or when its records have left their file
      */
-    int write(Channel channel, ResponseHeader header, ApiMessage body, short version) {
+    int write(Channel channel, ResponseHeader header, ApiMessage body, short version, UnsentResponses unsent) {
         int api = ApiKeys.forId(body.apiKey()).ordinal();
-        ByteBuf buffer = channel.alloc().ioBuffer(Math.max(guesses[api], MIN_GUESS_BYTES));
+        ByteBuf buffer = channel.alloc().ioBuffer(Math.max(guesses[api], MIN_GUESS_BYTES), maxBytes);
         ResponseWriter writer = new ResponseWriter(buffer);
         boolean written = false;
         try {
@@ -44,6 +54,7 @@ final class ResponseEncoder {
         guesses[api] = Math.min(bytes, MAX_GUESS_BYTES);
         int frameBytes = Math.addExact(bytes - LENGTH_BYTES, writer.fileBytes());
         buffer.setInt(buffer.readerIndex(), frameBytes);
+        unsent.add(writer.elements() * HEAP_PER_ELEMENT, buffer.capacity());
         writer.writeTo(channel);
         return frameBytes;
     }

@@ -20,7 +20,7 @@ final class ResponseOrderer {
         size++;
     }
 
-    /** The next request whose response may leave now, or null while the oldest is not completed. */
+    /** The next request whose response may leave now, or null while the oldest is not completed. Releases its heap. */
     InFlightRequest poll() {
         InFlightRequest request = first;
         if (request == null || !request.isCompleted()) {
@@ -32,7 +32,15 @@ final class ResponseOrderer {
             last = null;
         }
         size--;
+        request.releaseHeap();
         return request;
+    }
+
+    /** Drops the responses that may leave now, because the connection is closed. */
+    void dropCompleted() {
+        while (first != null && first.isCompleted()) {
+            poll();
+        }
     }
 
     /** The number of requests that have begun and have no response yet. */

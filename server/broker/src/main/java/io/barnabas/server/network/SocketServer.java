@@ -80,8 +80,8 @@ public final class SocketServer implements AutoCloseable {
         this.services = new ConnectionServices(
                 config,
                 handlers,
-                new RequestDispatcher(handlers, time),
-                new ResponseEncoder(),
+                new RequestDispatcher(handlers, memory.requestHeap(), time),
+                new ResponseEncoder(memory.responseBuffers().share()),
                 memory,
                 new NetworkMetrics(networkThreads, idleTime, memory),
                 new PeerLogger(config.brokerId(), time),

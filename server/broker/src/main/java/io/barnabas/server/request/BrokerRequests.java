@@ -16,7 +16,7 @@ public final class BrokerRequests {
     private BrokerRequests() {}
 
     /** Whether a broker has sent the request. A replica id proves nothing without the permission ClusterAction. */
-    static boolean isFromBroker(RequestContext context, ApiMessage request) {
+    public static boolean isFromBroker(RequestContext context, ApiMessage request) {
         return claims(context, request)
                 && context.isAllowed(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }

@@ -6,7 +6,6 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ConnectionTimerTest {
     private final ManualTime time = new ManualTime();
     private final List<ObservedRequest> ended = new ArrayList<>();
-    private final ConnectionTimer timer = new ConnectionTimer(ended::add, new EmbeddedChannel(), time);
+    private final ConnectionTimer timer = new ConnectionTimer(ended::add, time);
 
     private TimedRequest begin() {
         TimedRequest request = new TimedRequest() {

@@ -145,8 +145,8 @@ class SendfileTest {
         FetchResponseData response = response(List.of(new FileRecords(file, 0, 100)));
 
         // When
-        ApiException refusal = assertThrows(ApiException.class, () -> new ResponseEncoder()
-                .write(new EmbeddedChannel(), new ResponseHeader(1, (short) 1), response, VERSION));
+        ApiException refusal = assertThrows(ApiException.class, () -> new ResponseEncoder(1 << 20)
+                .write(new EmbeddedChannel(), new ResponseHeader(1, (short) 1), response, VERSION, null));
 
         // Then
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, refusal.error());

@@ -51,7 +51,7 @@ final class TestSocketServer implements AutoCloseable {
 
     private TestSocketServer(Builder builder) {
         this.connections = new ConnectionQuotas(builder.connectionLimits);
-        this.memory = MemoryPools.of(builder.requestLimits, builder.time);
+        this.memory = MemoryPools.of(builder.requestLimits, builder.maxHeapBytes, builder.maxDirectBytes, builder.time);
         this.server = new SocketServer(
                 new SocketServerConfig(
                         0,
@@ -88,6 +88,11 @@ final class TestSocketServer implements AutoCloseable {
         return memory.usedBytes();
     }
 
+    /** Requests that wait for memory. */
+    int waitingRequests() {
+        return memory.waiting();
+    }
+
     static TestSocketServer start() {
         return new Builder().start();
     }
@@ -122,6 +127,8 @@ final class TestSocketServer implements AutoCloseable {
         private Time time = Time.SYSTEM;
         private ConnectionLimits connectionLimits = ConnectionLimits.DEFAULT;
         private RequestLimits requestLimits = RequestLimits.DEFAULT;
+        private long maxHeapBytes = 1 << 30;
+        private long maxDirectBytes = 1 << 30;
 
         Builder() {
             for (ApiKeys api : ApiKeys.zkBrokerApis()) {
@@ -185,6 +192,12 @@ final class TestSocketServer implements AutoCloseable {
 
         Builder requestLimits(RequestLimits limits) {
             this.requestLimits = limits;
+            return this;
+        }
+
+        Builder maxMemory(long heapBytes, long directBytes) {
+            this.maxHeapBytes = heapBytes;
+            this.maxDirectBytes = directBytes;
             return this;
         }
 

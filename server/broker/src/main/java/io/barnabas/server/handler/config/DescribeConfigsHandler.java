@@ -33,6 +33,9 @@ import java.util.function.Supplier;
 
 /** DescribeConfigs 0 to 4: settings of topics, groups and this broker, with the source of each value, and log levels. */
 public final class DescribeConfigsHandler implements RequestHandler<DescribeConfigsRequestData> {
+    /** The settings of a topic or a group. Every group has them, whether it exists or not. */
+    private static final long HEAP_PER_RESOURCE = 4 * 1024;
+
     private final ConfigStore configStore;
     private final MetadataCache metadataCache;
     private final Supplier<BrokerConfigs> brokerConfigs;
@@ -58,6 +61,11 @@ public final class DescribeConfigsHandler implements RequestHandler<DescribeConf
     @Override
     public short maxVersion() {
         return 4;
+    }
+
+    @Override
+    public long responseHeapBytes(DescribeConfigsRequestData request) {
+        return request.resources().size() * HEAP_PER_RESOURCE;
     }
 
     @Override

@@ -1,0 +1,132 @@
+package io.barnabas.server.network;
+
+import io.barnabas.server.security.KafkaPrincipal;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Memory that users share, and that none of them can use up. A user gets more only if it then has at most what was free before.
+ * So a single user has about half of it. Thread-safe.
+ *
+ * <p>A claim that fits overtakes those that wait. The requests that hold the memory may be waiting for it, as the members of a
+ * group wait for the last one.
+ */
+final class FairMemory {
+    private final long capacity;
+    private final Map<KafkaPrincipal, Long> held = new HashMap<>();
+    private final Map<KafkaPrincipal, Set<Claim>> waiting = new LinkedHashMap<>();
+    private long usedBytes;
+
+    FairMemory(long capacity) {
+        this.capacity = capacity;
+    }
+
+    /** The bytes that a single user can count on. */
+    long share() {
+        return capacity / 2;
+    }
+
+    /** A claim that holds nothing yet. */
+    Claim claim(KafkaPrincipal user, long bytes) {
+        return new Claim(user, bytes);
+    }
+
+    /** Whether the user has used more than half of what it can get. */
+    synchronized boolean isTight(KafkaPrincipal user) {
+        return !fits(user, held.getOrDefault(user, 0L) * 2);
+    }
+
+    /** The number of claims that wait. */
+    synchronized int waiting() {
+        return waiting.values().stream().mapToInt(Set::size).sum();
+    }
+
+    private boolean fits(KafkaPrincipal user, long bytes) {
+        return held.getOrDefault(user, 0L) + bytes <= capacity - usedBytes;
+    }
+
+    private void count(KafkaPrincipal user, long bytes) {
+        usedBytes += bytes;
+        held.merge(user, bytes, (before, more) -> before + more == 0 ? null : before + more);
+    }
+
+    private void grantWaiting() {
+        for (Iterator<Set<Claim>> users = waiting.values().iterator(); users.hasNext(); ) {
+            Set<Claim> claims = users.next();
+            for (Iterator<Claim> oldest = claims.iterator(); oldest.hasNext(); ) {
+                Claim claim = oldest.next();
+                if (!claim.tryTake()) {
+                    break;
+                }
+                oldest.remove();
+                claim.wakeUp.run();
+            }
+            if (claims.isEmpty()) {
+                users.remove();
+            }
+        }
+    }
+
+    /** Some bytes for one user. It is taken once. */
+    final class Claim {
+        private final KafkaPrincipal user;
+        private final long bytes;
+        private Runnable wakeUp;
+        private volatile boolean granted;
+
+        private Claim(KafkaPrincipal user, long bytes) {
+            this.user = user;
+            this.bytes = bytes;
+        }
+
+        boolean isGranted() {
+            return granted;
+        }
+
+        /** Takes the bytes even if they do not fit. */
+        void take() {
+            synchronized (FairMemory.this) {
+                count(user, bytes);
+                granted = true;
+            }
+        }
+
+        boolean tryTake() {
+            synchronized (FairMemory.this) {
+                if (fits(user, bytes)) {
+                    take();
+                }
+                return granted;
+            }
+        }
+
+        /** @param onGranted called on any thread if the bytes are granted later; it must not block */
+        boolean takeOrWait(Runnable onGranted) {
+            synchronized (FairMemory.this) {
+                if (!tryTake()) {
+                    wakeUp = onGranted;
+                    waiting.computeIfAbsent(user, first -> new LinkedHashSet<>())
+                            .add(this);
+                }
+                return granted;
+            }
+        }
+
+        /** Gives the bytes back, or ends the wait for them. */
+        void release() {
+            synchronized (FairMemory.this) {
+                if (granted) {
+                    granted = false;
+                    count(user, -bytes);
+                } else if (waiting.containsKey(user)) {
+                    waiting.get(user).remove(this);
+                }
+                grantWaiting();
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.barnabas.server.network;
+
+import io.barnabas.server.security.KafkaPrincipal;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+
+/**
+ * Counts the memory of a connection's responses that its socket has not taken. A response cannot wait for memory, because it
+ * exists already. So a connection is closed if its user has too many unread responses. Used on the event loop.
+ */
+final class UnsentResponses {
+    /** A connection may always have this much. Fetched records that go out by sendfile take no memory. */
+    private static final int FREE_BYTES = 2 * ResponseWriter.MAX_COPIED_BYTES;
+
+    private final Channel channel;
+    private final MemoryPools pools;
+    private final ConnectionTimer timer;
+
+    // Since the last flush.
+    private long writtenHeapBytes;
+    private long writtenBufferBytes;
+
+    private long unsentBufferBytes;
+    private long lastProgress;
+    private long lastProgressNs;
+
+    UnsentResponses(Channel channel, MemoryPools pools, ConnectionTimer timer) {
+        this.channel = channel;
+        this.pools = pools;
+        this.timer = timer;
+    }
+
+    /** Counts the objects and the buffer of a written response, or of its request. */
+    void add(long heapBytes, int bufferBytes) {
+        writtenHeapBytes += heapBytes;
+        writtenBufferBytes += bufferBytes;
+    }
+
+    /** Flushes the channel. Returns false if the connection must be closed. */
+    boolean flush(KafkaPrincipal user) {
+        long heapBytes = writtenHeapBytes;
+        long bufferBytes = writtenBufferBytes;
+        writtenHeapBytes = 0;
+        writtenBufferBytes = 0;
+        channel.flush();
+        ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
+        if (outbound == null || outbound.isEmpty()) {
+            timer.onFlushed();
+            return true;
+        }
+        FairMemory.Claim buffers = pools.responseBuffers().claim(user, bufferBytes);
+        if (unsentBufferBytes + bufferBytes <= FREE_BYTES) {
+            buffers.take();
+        } else if (!buffers.tryTake()) {
+            return false;
+        }
+        unsentBufferBytes += bufferBytes;
+        ChannelPromise sent = channel.newPromise();
+        sent.addListener(done -> {
+            unsentBufferBytes -= bufferBytes;
+            buffers.release();
+        });
+        endRequests(pools.responseHeap().claim(user, heapBytes), sent);
+        // Not through the pipeline, because TLS would encrypt it.
+        channel.unsafe().write(Unpooled.EMPTY_BUFFER, sent);
+        channel.unsafe().flush();
+        return true;
+    }
+
+    /** Only metrics and logs still need the objects. Without memory for them, these lack the time of sending. */
+    private void endRequests(FairMemory.Claim objects, ChannelPromise sent) {
+        if (objects.tryTake()) {
+            timer.onFlushedPartly(sent);
+            sent.addListener(done -> objects.release());
+        } else {
+            timer.onFlushed();
+        }
+    }
+
+    /** A number that changes while responses are being sent. */
+    long progress() {
+        ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
+        return outbound == null ? 0 : outbound.totalPendingWriteBytes() + outbound.currentProgress();
+    }
+
+    /** Whether the client has stopped reading, and holds memory that the user's other connections may need. Call it at each sweep. */
+    boolean isStalled(KafkaPrincipal user, long nowNs) {
+        long progress = progress();
+        if (unsentBufferBytes == 0 || progress != lastProgress) {
+            lastProgress = progress;
+            lastProgressNs = nowNs;
+        }
+        return nowNs - lastProgressNs > ActivityWatch.STALL_NS
+                && pools.responseBuffers().isTight(user);
+    }
+}
