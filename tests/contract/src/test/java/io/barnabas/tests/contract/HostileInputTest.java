@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.management.ThreadMXBean;
+import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -13,6 +14,7 @@ import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.common.protocol.UnsupportedVersionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.lang.management.ManagementFactory;
@@ -20,6 +22,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +56,11 @@ class HostileInputTest {
 
     static List<Class<?>> messages() {
         System.out.println("HostileInputTest: -Dseed=" + SEED);
-        return OurMessages.all();
+        Stream<Class<?>> ofPrivateApis = Stream.of(ApiKeys.values())
+                .filter(api -> api.isPrivate() && !Release.IS_KAFKA_4)
+                .flatMap(api -> Stream.of(ApiMessages.newRequest(api), ApiMessages.newResponse(api)))
+                .map(Object::getClass);
+        return Stream.concat(OurMessages.all().stream(), ofPrivateApis).toList();
     }
 
     @ParameterizedTest
@@ -63,11 +70,20 @@ class HostileInputTest {
         for (short version = sample.lowestSupportedVersion(); version <= sample.highestSupportedVersion(); version++) {
             for (int round = 0; round < ROUNDS; round++) {
                 long seed = SEED + round;
-                byte[] valid = OurMessages.write(
-                        new RandomMessages(seed).fill(OurMessages.create(type), KafkaMessages.schema(type, version)),
-                        version);
-                spoil(type, version, valid, seed);
+                spoil(type, version, valid(type, version, new RandomMessages(seed)), seed);
             }
+        }
+    }
+
+    private static byte[] valid(Class<?> type, short version, RandomMessages random) {
+        if (Release.defines(type.getSimpleName())) {
+            return OurMessages.write(
+                    random.fill(OurMessages.create(type), KafkaMessages.schema(type, version)), version);
+        }
+        try {
+            return OurMessages.write(random.fillAnything(OurMessages.create(type)), version);
+        } catch (UnsupportedVersionException hasNewerField) {
+            return valid(type, version, random);
         }
     }
 
