@@ -25,6 +25,9 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor logRewriter = named("log-rewriter");
     /** Two, so that one large group or slow expression does not hold up all others. */
     private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
+    /** At least two, because each user gets one. */
+    private final ScheduledThreadPoolExecutor unpackers = new GuardedScheduler(
+            "record-unpacker", Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
 
     /** An executor for one cleaner thread. The caller must stop it. */
     static ScheduledExecutorService cleaner(int number) {
@@ -45,6 +48,7 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
+                unpackers,
                 assignors,
                 balancer,
                 networkThreads);
@@ -77,6 +81,7 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
+                unpackers,
                 assignors,
                 balancer,
                 logRewriter));

@@ -259,6 +259,7 @@ public final class Broker {
                 dynamicConfig::current,
                 transactionVerifier,
                 ports.executors().conversions(),
+                ports.executors().unpackers(),
                 plugins.configPolicy(),
                 plugins.brokerConfigPolicy(dynamicConfig::current));
     }

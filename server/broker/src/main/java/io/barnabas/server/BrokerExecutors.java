@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
  * @param conversions rewrites records for old consumers, and looks up host names: may take long
+ * @param unpackers unpacks batches that are too large for a network thread: may take long. Several tasks at a time
  * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
  * @param balancer measures the cluster and plans moves: may compute for seconds
  * @param networkThreads runs a task on the current network thread, after the connections that are ready; otherwise on
@@ -26,6 +27,7 @@ public record BrokerExecutors(
         ScheduledExecutorService groupLoader,
         ScheduledExecutorService transactionLoader,
         Executor conversions,
+        Executor unpackers,
         Executor assignors,
         ScheduledExecutorService balancer,
         Executor networkThreads) {}

@@ -43,6 +43,7 @@ import io.barnabas.server.handler.transaction.WriteTxnMarkersHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.UnpackingQueue;
 import io.barnabas.server.share.deadletter.DeadLetterTopics;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
@@ -75,15 +76,17 @@ public final class CoreHandlers {
             ApiServices services, FetchSessions sessions, SchemaIds schemaIds) {
         ReplicaManager replicas = services.replicaManager();
         KafkaConfig config = services.config();
+        UnpackingQueue unpacking = new UnpackingQueue(services.unpackers());
         return List.of(
                 new ProduceHandler(
                         replicas,
                         services.transactionVerifier(),
                         services::verifiesTransactions,
                         schemaIds,
-                        config.get(DeadLetterConfigs.TOPIC_NAME_PREFIX)),
+                        config.get(DeadLetterConfigs.TOPIC_NAME_PREFIX),
+                        unpacking),
                 new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), services.conversions()),
-                new ListOffsetsHandler(replicas),
+                new ListOffsetsHandler(replicas, unpacking),
                 new DeleteRecordsHandler(replicas),
                 new DescribeProducersHandler(replicas, services.metadataCache()),
                 new WriteTxnMarkersHandler(replicas, config.get(ServerConfigs.REQUEST_TIMEOUT_MS)),

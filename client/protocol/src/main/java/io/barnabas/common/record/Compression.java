@@ -81,10 +81,10 @@ public record Compression(CompressionType type, int level) {
     static InputStream wrapForInput(CompressionType type, ByteBuffer data, BufferSupplier buffers) throws IOException {
         return switch (type) {
             case NONE -> new ByteBufferInput(data);
-            case GZIP -> Gzip.decompress(data);
-            case SNAPPY -> Snappy.decompress(data, buffers);
-            case LZ4 -> Lz4.decompress(data, buffers);
-            case ZSTD -> Zstd.decompress(data);
+            case GZIP -> buffers.limit(Gzip.decompress(data));
+            case SNAPPY -> buffers.limit(Snappy.decompress(data, buffers));
+            case LZ4 -> buffers.limit(Lz4.decompress(data, buffers));
+            case ZSTD -> buffers.limit(Zstd.decompress(data));
         };
     }
 
@@ -96,7 +96,7 @@ public record Compression(CompressionType type, int level) {
             throw new InvalidRecordException("zstd in a message of magic " + wrapper.magic());
         }
         if (type == CompressionType.LZ4 && wrapper.magic() == RecordBatch.MAGIC_VALUE_V0) {
-            return Lz4.decompressWithWrongChecksum(data, buffers);
+            return buffers.limit(Lz4.decompressWithWrongChecksum(data, buffers));
         }
         return wrapForInput(type, data, buffers);
     }

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * @param transactionVerifier asks coordinators about transactions
  * @param conversions does what may take long: it rewrites records for old consumers, looks up host names and encrypts
  *     secrets
+ * @param unpackers unpacks the batches that are too large for a network thread
  * @param topicConfigPolicy may veto changes of the settings of topics and groups; null if there is none
  * @param brokerConfigPolicy the same for brokers
  */
@@ -49,6 +50,7 @@ public record ApiServices(
         Supplier<BrokerConfigs> brokerConfigs,
         TransactionVerifier transactionVerifier,
         Executor conversions,
+        Executor unpackers,
         ConfigPolicy topicConfigPolicy,
         ConfigPolicy brokerConfigPolicy) {
     /** Whether this broker is the active controller now. */

@@ -49,7 +49,7 @@ final class HostedPartition implements OwnedPartition {
             TopicTraffic traffic,
             PartitionListener listener,
             AppendCheck firstCheck) {
-        this.checks = List.of(firstCheck, new PendingSchemas(this), verifications);
+        this.checks = List.of(firstCheck, new PendingUnpacking(this), new PendingSchemas(this), verifications);
         this.traffic = traffic;
         this.partition = partition;
         this.owner = owner;

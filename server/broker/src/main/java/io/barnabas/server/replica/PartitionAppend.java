@@ -4,6 +4,8 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
@@ -24,6 +26,8 @@ public final class PartitionAppend {
     private final int partition;
     private final ProduceOperation operation;
     private MemoryRecords records;
+    private boolean isCompressed;
+    private PendingUnpacking.Unpacked unpacked;
     private AppendContext context;
     private HostedPartition hosted;
     private int nextCheck;
@@ -84,6 +88,37 @@ public final class PartitionAppend {
             operation.onRefused(this);
         }
         records = null;
+        unpacked = null;
+    }
+
+    /** A producer's records are compressed, so they must not be unpacked without a limit. Call before {@link #start}. */
+    public void markCompressed() {
+        isCompressed = true;
+    }
+
+    boolean isCompressed() {
+        return isCompressed;
+    }
+
+    RequestUnpacking unpacking() {
+        return operation.unpacking();
+    }
+
+    /** Null unless the records are compressed and have been read. */
+    PendingUnpacking.Unpacked unpacked() {
+        return unpacked;
+    }
+
+    void unpacked(PendingUnpacking.Unpacked result) {
+        unpacked = result;
+    }
+
+    boolean countsTime() {
+        return operation.countsTime();
+    }
+
+    void addTimeNs(long durationNs) {
+        operation.addTimeNs(durationNs);
     }
 
     /** Sets the records to append. Call before {@link #start}. */
@@ -159,11 +194,22 @@ public final class PartitionAppend {
         }
     }
 
+    /** The result of a check that fails. Unless the records are invalid, the producer's later batches must not overtake their retry. */
+    AppendCheck.Result rejection(ApiException refusal) {
+        RecordBatch batch = refusal.error() == Errors.INVALID_RECORD ? null : records.firstBatch();
+        if (batch != null && batch.hasProducerId() && hosted.partition().state() instanceof Leader) {
+            hosted.partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        }
+        hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
+        hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
+        return new AppendCheck.Reject(refusal);
+    }
+
     /** Answers a rejected append. Returns whether the append continues. */
     private boolean apply(AppendCheck.Result result) {
         if (result instanceof AppendCheck.Reject reject) {
             error = reject.reason().error();
-            failure = reject.reason();
+            failure = operation.withFewRecordErrors(reject.reason());
             release();
             tellOperation();
         }
@@ -253,7 +299,13 @@ public final class PartitionAppend {
     }
 
     private LeaderAppend toLeaderAppend() {
-        return new LeaderAppend(records, context, operation.requiredAcks() == Partition.ACKS_ALL);
+        LeaderAppend append = new LeaderAppend(records, context, operation.requiredAcks() == Partition.ACKS_ALL);
+        if (unpacked != null && unpacked.failure() != null) {
+            append.refuse(unpacked.failure());
+        } else if (unpacked != null) {
+            append.validated(unpacked.valid());
+        }
+        return append;
     }
 
     private void finish(LeaderAppend batch, int epoch) {
@@ -265,7 +317,7 @@ public final class PartitionAppend {
             return;
         } catch (ApiException e) {
             error = e.error();
-            failure = e;
+            failure = operation.withFewRecordErrors(e);
         } catch (RuntimeException e) {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);
             error = Errors.UNKNOWN_SERVER_ERROR;

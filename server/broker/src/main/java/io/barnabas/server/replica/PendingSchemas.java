@@ -1,15 +1,12 @@
 package io.barnabas.server.replica;
 
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
-import io.barnabas.partition.Leader;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaFields;
-import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,15 +40,12 @@ final class PendingSchemas implements AppendCheck {
 
     @Override
     public Result check(PartitionAppend append) {
-        SchemaIds schemaIds = append.schemaIds();
-        if (schemaIds == null) {
+        if (append.schemaIds() == null) {
             return Step.CONTINUE;
         }
-        PartitionLog log = hosted.partition().log();
-        SchemaFields fields = log == null ? SchemaFields.NONE : log.schemaFields();
-        RecordSchemas schemas = fields == SchemaFields.NONE
-                ? null
-                : RecordSchemas.read(append.records(), fields, schemaIds, log.maxMessageBytes(), BUFFERS);
+        RecordSchemas schemas = append.unpacked() != null
+                ? append.unpacked().schemas()
+                : read(append, hosted.partition().log(), null);
         if (schemas == null && size == 0) {
             return Step.CONTINUE;
         }
@@ -65,7 +59,8 @@ final class PendingSchemas implements AppendCheck {
             return resultOf(append, verdict.join());
         }
         if (size == MAX_WAITING) {
-            return reject(append, Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for the schema registry"));
+            return append.rejection(
+                    Errors.REQUEST_TIMED_OUT.exception("Too many requests wait for the schema registry"));
         }
         byConnection
                 .computeIfAbsent(append.connection(), connection -> new ArrayDeque<>())
@@ -88,19 +83,20 @@ final class PendingSchemas implements AppendCheck {
         }
     }
 
-    private Result resultOf(PartitionAppend append, RecordValidationException verdict) {
-        return verdict == null ? Step.CONTINUE : reject(append, verdict);
+    private static Result resultOf(PartitionAppend append, RecordValidationException verdict) {
+        return verdict == null ? Step.CONTINUE : append.rejection(verdict);
     }
 
-    private Result reject(PartitionAppend append, ApiException refusal) {
-        RecordBatch batch = refusal.error() == Errors.INVALID_RECORD
+    /**
+     * Reads the schema ids of the records, on any thread. Returns null if the topic needs none.
+     *
+     * @param budget null for records that are not compressed
+     */
+    static RecordSchemas read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+        SchemaFields fields = log == null ? SchemaFields.NONE : log.schemaFields();
+        return fields == SchemaFields.NONE
                 ? null
-                : append.records().firstBatch();
-        if (batch != null && batch.hasProducerId() && hosted.partition().state() instanceof Leader) {
-            hosted.partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
-        }
-        hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
-        hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
-        return new Reject(refusal);
+                : RecordSchemas.read(
+                        append.records(), fields, append.schemaIds(), log.maxMessageBytes(), BUFFERS.limitedBy(budget));
     }
 }

@@ -1,9 +1,11 @@
 package io.barnabas.server.replica;
 
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * </pre>
  */
 public abstract class ProduceOperation {
+    /** A record of seven bytes gets an error of two hundred. */
+    private static final int MAX_RECORD_ERRORS = 10_000;
+
     private final short requiredAcks;
     private final int timeoutMs;
     private final Executor loop;
@@ -33,6 +38,7 @@ public abstract class ProduceOperation {
     private RefusedFirstBatches refusals;
     private TransactionCheck check;
     private SchemaIds schemaIds;
+    private int recordErrors;
 
     /**
      * @param requiredAcks 0, 1 or -1 (all in-sync replicas)
@@ -65,6 +71,27 @@ public abstract class ProduceOperation {
     /** Tells which schema ids exist. Null if the records do not come from a producer. */
     final SchemaIds schemaIds() {
         return schemaIds;
+    }
+
+    /** Only the records of producers are compressed, or wait behind such records. Called on any thread. */
+    protected RequestUnpacking unpacking() {
+        throw new IllegalStateException("The records do not come from a producer");
+    }
+
+    /** Lists only the first refused record of a batch once the response has many. */
+    final synchronized ApiException withFewRecordErrors(ApiException failure) {
+        if (!(failure instanceof RecordValidationException refused)
+                || refused.recordErrors().size() <= 1) {
+            return failure;
+        }
+        if (recordErrors >= MAX_RECORD_ERRORS) {
+            return new RecordValidationException(
+                    refused.error(),
+                    refused.getMessage(),
+                    refused.recordErrors().subList(0, 1));
+        }
+        recordErrors += refused.recordErrors().size();
+        return failure;
     }
 
     /** Identifies the connection of the producer. */

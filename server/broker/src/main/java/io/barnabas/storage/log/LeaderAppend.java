@@ -73,7 +73,8 @@ public final class LeaderAppend {
         return valid != null && valid.rewritten();
     }
 
-    void validated(ValidatedRecords batch) {
+    /** Sets the result of the validation, so that the log does not repeat it. */
+    public void validated(ValidatedRecords batch) {
         valid = batch;
     }
 

@@ -9,6 +9,7 @@ import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.producer.BatchMetadata;
@@ -73,13 +74,28 @@ final class LogAppender {
         }
     }
 
+    ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
+        return new LogValidator(
+                        log.topicPartition(),
+                        local.context().logDir().decompressionBuffers().limitedBy(budget))
+                .validate(
+                        records,
+                        validation(),
+                        AppendOrigin.CLIENT,
+                        local.context().time().milliseconds());
+    }
+
     private void validate(LeaderAppend append) {
         try {
-            append.validated(validator.validate(
-                    append.records(),
-                    validation(),
-                    append.context().origin(),
-                    local.context().time().milliseconds()));
+            long nowMs = local.context().time().milliseconds();
+            append.validated(
+                    append.valid() != null
+                            ? append.valid().appendedAt(nowMs)
+                            : validator.validate(
+                                    append.records(),
+                                    validation(),
+                                    append.context().origin(),
+                                    nowMs));
         } catch (RuntimeException | Error e) {
             append.refuse(Failures.triage(e));
         }

@@ -2,11 +2,13 @@ package io.barnabas.storage.log;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
+import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
@@ -33,6 +35,13 @@ public interface PartitionLog {
      * @throws io.barnabas.common.protocol.ApiException when the records are refused; nothing is appended then
      */
     LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context);
+
+    /**
+     * Validates a producer's records ahead of their append, on any thread. Pass the result to {@link LeaderAppend#validated}.
+     *
+     * @throws io.barnabas.common.protocol.ApiException if they are invalid, or the budget runs out
+     */
+    ValidatedRecords validate(MemoryRecords records, UnpackBudget budget);
 
     /** Appends batches in their order. Each gets an outcome of its own. */
     default void appendAsLeader(List<LeaderAppend> appends, int leaderEpoch) {

@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.compaction.LastRecord;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
@@ -17,6 +18,7 @@ import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
+import io.barnabas.storage.validation.ValidatedRecords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -221,6 +223,11 @@ public final class UnifiedLog implements PartitionLog {
     @Override
     public void appendAsLeader(List<LeaderAppend> appends, int leaderEpoch) {
         appender.appendAsLeader(appends, leaderEpoch);
+    }
+
+    @Override
+    public ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
+        return appender.validate(records, budget);
     }
 
     @Override

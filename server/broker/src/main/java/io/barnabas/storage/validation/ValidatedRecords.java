@@ -2,6 +2,7 @@ package io.barnabas.storage.validation;
 
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TimestampType;
 
 /**
  * A batch that may be appended once it has its offsets.
@@ -15,6 +16,15 @@ import io.barnabas.common.record.RecordBatch;
  */
 public record ValidatedRecords(
         MemoryRecords records, RecordBatch batch, int count, long maxTimestamp, long logAppendTime, boolean rewritten) {
+
+    /** Renews the append time where the topic uses it, because other batches may have been appended since the validation. */
+    public ValidatedRecords appendedAt(long nowMs) {
+        if (logAppendTime == RecordBatch.NO_TIMESTAMP || logAppendTime == nowMs) {
+            return this;
+        }
+        batch.setMaxTimestamp(TimestampType.LOG_APPEND_TIME, nowMs);
+        return new ValidatedRecords(records, batch, count, nowMs, nowMs, rewritten);
+    }
 
     /** Writes offset and epoch into the header, which its checksum does not cover. May be called again. */
     public void assignOffsets(long baseOffset, int leaderEpoch) {

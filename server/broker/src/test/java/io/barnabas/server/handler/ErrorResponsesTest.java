@@ -84,7 +84,7 @@ class ErrorResponsesTest {
         // Given
         ProduceRequestData request = new ProduceRequestData().setAcks((short) 0);
         // When
-        ApiMessage response = new ProduceHandler(null, null, null, null, null)
+        ApiMessage response = new ProduceHandler(null, null, null, null, null, null)
                 .errorResponse(request, (short) 9, Errors.KAFKA_STORAGE_ERROR, "");
         // Then
         assertNull(response);

@@ -66,6 +66,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -91,6 +92,9 @@ public final class TestBroker implements AutoCloseable {
     volatile BrokerLinks linksInUse;
 
     volatile Controller controller = FakeController.ACTIVE;
+
+    /** Gets the batches that unpack to too much for a network thread. */
+    volatile Executor unpackersInUse = Runnable::run;
 
     /** Knows no schema, and answers nothing. */
     public volatile SchemaIds schemaIdsInUse = SchemaIds.UNAVAILABLE;
@@ -191,6 +195,7 @@ public final class TestBroker implements AutoCloseable {
                 () -> configs,
                 verifier,
                 scheduler,
+                task -> unpackersInUse.execute(task),
                 null,
                 null);
     }
@@ -215,7 +220,7 @@ public final class TestBroker implements AutoCloseable {
                         new Metrics()),
                 new BrokerExecutors(
                         scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler, scheduler,
-                        scheduler, scheduler),
+                        scheduler, scheduler, scheduler),
                 Time.SYSTEM,
                 Uuid::randomUuid,
                 null,

@@ -261,7 +261,7 @@ final class TestSocketServer implements AutoCloseable {
         public ApiMessage errorResponse(ApiMessage request, short version, Errors error, String message) {
             return switch (apiKey) {
                 case PRODUCE ->
-                    new ProduceHandler(null, null, null, null, null)
+                    new ProduceHandler(null, null, null, null, null, null)
                             .errorResponse((ProduceRequestData) request, version, error, message);
                 case METADATA ->
                     new MetadataHandler(null, null, null, null)

@@ -1,8 +1,11 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
+import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -59,6 +62,11 @@ public abstract class FakePartitionLog implements PartitionLog {
     @Override
     public SchemaFields schemaFields() {
         return SchemaFields.NONE;
+    }
+
+    @Override
+    public ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
+        throw new UnsupportedOperationException("Tests with compressed batches need a real log");
     }
 
     @Override

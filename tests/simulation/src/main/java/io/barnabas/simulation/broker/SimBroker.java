@@ -341,6 +341,7 @@ public final class SimBroker {
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
+                thread("record-unpacker"),
                 thread("group-assignor"),
                 thread("balancer"),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.

@@ -1,6 +1,7 @@
 package io.barnabas.simulation.disk;
 
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
@@ -11,6 +12,7 @@ import io.barnabas.storage.log.segment.TimestampAndOffset;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.SchemaFields;
+import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
@@ -31,6 +33,11 @@ public class ForwardingLog implements PartitionLog {
     @Override
     public LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context) {
         return log.appendAsLeader(records, leaderEpoch, context);
+    }
+
+    @Override
+    public ValidatedRecords validate(MemoryRecords records, UnpackBudget budget) {
+        return log.validate(records, budget);
     }
 
     @Override

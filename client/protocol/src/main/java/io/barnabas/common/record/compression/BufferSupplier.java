@@ -1,5 +1,6 @@
 package io.barnabas.common.record.compression;
 
+import java.io.InputStream;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
@@ -15,12 +16,29 @@ public final class BufferSupplier {
     public static final BufferSupplier NO_CACHING = new BufferSupplier(0);
 
     private final ArrayBlockingQueue<byte[]> idle;
+    /** Null for no limit. */
+    private final UnpackBudget budget;
 
     /**
      * @param maxIdle how many arrays to keep; 0 for none
      */
     public BufferSupplier(int maxIdle) {
-        this.idle = maxIdle == 0 ? null : new ArrayBlockingQueue<>(maxIdle);
+        this(maxIdle == 0 ? null : new ArrayBlockingQueue<>(maxIdle), null);
+    }
+
+    private BufferSupplier(ArrayBlockingQueue<byte[]> idle, UnpackBudget budget) {
+        this.idle = idle;
+        this.budget = budget;
+    }
+
+    /** The same pool. All that is unpacked with its arrays counts against the budget, with any codec and format. */
+    public BufferSupplier limitedBy(UnpackBudget newBudget) {
+        return new BufferSupplier(idle, newBudget);
+    }
+
+    /** Applies the budget, if there is one, to a codec's stream. */
+    public InputStream limit(InputStream unpacked) {
+        return budget == null ? unpacked : budget.limit(unpacked);
     }
 
     /** An array of {@link #BUFFER_SIZE} bytes with arbitrary contents. */

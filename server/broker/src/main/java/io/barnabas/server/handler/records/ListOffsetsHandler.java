@@ -2,6 +2,7 @@ package io.barnabas.server.handler.records;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -21,6 +22,7 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.UnpackingQueue;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
@@ -44,8 +46,11 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
     private static final byte READ_COMMITTED = 1;
 
     private final ReplicaManager replicaManager;
+    private final UnpackingQueue unpackingQueue;
 
-    public ListOffsetsHandler(ReplicaManager replicaManager) {
+    /** @param unpackingQueue searches for timestamps, because the batch that has one can unpack to gigabytes */
+    public ListOffsetsHandler(ReplicaManager replicaManager, UnpackingQueue unpackingQueue) {
+        this.unpackingQueue = unpackingQueue;
         this.replicaManager = replicaManager;
     }
 
@@ -66,8 +71,6 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
 
     @Override
     public void handle(RequestContext context, ListOffsetsRequestData request) {
-        short version = context.apiVersion();
-        Set<TopicPartition> duplicates = duplicatesOf(request);
         // ClusterAction already allows a broker to fetch every partition.
         boolean fromBroker = HighWatermarks.CLIENT_ID.equals(context.clientId())
                 && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
@@ -75,6 +78,30 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                 ? topic -> true
                 : Permissions.allowed(
                         context, AclOperation.DESCRIBE, ResourceType.TOPIC, request.topics(), ListOffsetsTopic::name);
+        if (request.topics().stream().noneMatch(topic -> allowed.test(topic.name()) && hasSearch(topic))) {
+            context.respond(response(request, context.apiVersion(), allowed));
+            return;
+        }
+        unpackingQueue.execute(ProduceHandler.userOf(context), () -> {
+            if (!context.isConnected()) {
+                context.noResponse();
+                return;
+            }
+            try {
+                context.respond(response(request, context.apiVersion(), allowed));
+            } catch (RuntimeException | Error e) {
+                context.fail(Failures.triage(e));
+            }
+        });
+    }
+
+    private static boolean hasSearch(ListOffsetsTopic topic) {
+        return topic.partitions().stream()
+                .anyMatch(asked -> asked.timestamp() >= 0 || asked.timestamp() == OffsetQuery.MAX_TIMESTAMP);
+    }
+
+    private ListOffsetsResponseData response(ListOffsetsRequestData request, short version, Predicate<String> allowed) {
+        Set<TopicPartition> duplicates = duplicatesOf(request);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse topicResponse = new ListOffsetsTopicResponse().setName(topic.name());
@@ -94,7 +121,7 @@ public final class ListOffsetsHandler implements RequestHandler<ListOffsetsReque
                                         : answer(request, topic.name(), asked, version));
             }
         }
-        context.respond(response);
+        return response;
     }
 
     @Override

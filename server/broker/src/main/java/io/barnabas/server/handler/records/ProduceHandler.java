@@ -24,8 +24,11 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.replica.PartitionAppend;
 import io.barnabas.server.replica.ProduceOperation;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.replica.RequestUnpacking;
 import io.barnabas.server.replica.TransactionCheck;
 import io.barnabas.server.replica.TransactionVerifier;
+import io.barnabas.server.replica.UnpackingQueue;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.share.deadletter.DeadLetterWriter;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
@@ -51,19 +54,23 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     private final BooleanSupplier verifies;
     private final SchemaIds schemaIds;
     private final String deadLetterPrefix;
+    private final UnpackingQueue unpackingQueue;
 
     /**
      * @param verifier asks coordinators about transactions
      * @param verifies transaction.partition.verification.enable, now
      * @param schemaIds for topics that demand records with schemas
      * @param deadLetterPrefix errors.deadletterqueue.topic.name.prefix
+     * @param unpackingQueue checks the batches that unpack to too much for a network thread
      */
     public ProduceHandler(
             ReplicaManager replicaManager,
             TransactionVerifier verifier,
             BooleanSupplier verifies,
             SchemaIds schemaIds,
-            String deadLetterPrefix) {
+            String deadLetterPrefix,
+            UnpackingQueue unpackingQueue) {
+        this.unpackingQueue = unpackingQueue;
         this.deadLetterPrefix = deadLetterPrefix;
         this.replicaManager = replicaManager;
         this.verifier = verifier;
@@ -112,6 +119,9 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 } else {
                     RecordBatch batch = checked(context.apiVersion(), records, append);
                     operation.noteBatch(batch);
+                    if (batch != null && batch.isCompressed()) {
+                        append.markCompressed();
+                    }
                 }
             }
         }
@@ -153,6 +163,11 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 && Permissions.isClusterAllowed(context, AclOperation.CLUSTER_ACTION);
     }
 
+    /** The client in the {@link UnpackingQueue}. Anonymous ones are told apart by their address. */
+    static Object userOf(RequestContext context) {
+        return context.principal().equals(KafkaPrincipal.ANONYMOUS) ? context.clientAddress() : context.principal();
+    }
+
     /** Returns the error of the request as a whole, or NONE. */
     private static Errors whyRefused(ProduceRequestData request) {
         return request.acks() < -1 || request.acks() > 1 ? Errors.INVALID_REQUIRED_ACKS : Errors.NONE;
@@ -173,13 +188,14 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     }
 
     /** A Produce request in progress, with the context for its response. */
-    private static final class Operation extends ProduceOperation {
+    private final class Operation extends ProduceOperation {
         private final RequestContext context;
         /** The producer id of the first transactional batch, -1 while there is none. */
         private long transactionalProducerId = RecordBatch.NO_PRODUCER_ID;
 
         private boolean hasTransactionalRecords;
         private boolean hasSeveralProducers;
+        private RequestUnpacking unpacking;
 
         Operation(RequestContext context, ProduceRequestData request) {
             super(request.acks(), request.timeoutMs(), context.executor(), partitionCount(request));
@@ -237,6 +253,14 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                 count += topic.partitionData().size();
             }
             return count;
+        }
+
+        @Override
+        protected synchronized RequestUnpacking unpacking() {
+            if (unpacking == null) {
+                unpacking = new RequestUnpacking(unpackingQueue, userOf(context), context.requestBytes());
+            }
+            return unpacking;
         }
 
         @Override

@@ -1,0 +1,99 @@
+package io.barnabas.server.replica;
+
+import io.barnabas.common.Failures;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.compression.UnpackBudget;
+import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.validation.RecordSchemas;
+import io.barnabas.storage.validation.ValidatedRecords;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Unpacks and validates compressed batches, because a megabyte can unpack to 30 GB. Beyond the budget of their request they wait
+ * for the {@link UnpackingQueue}. Later batches of the same connection wait behind them, to keep their order. Other producers
+ * continue.
+ */
+final class PendingUnpacking implements AppendCheck {
+    /** The default of the producer's request.timeout.ms. It has given up by then. */
+    private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final HostedPartition hosted;
+    /** The number of waiting appends by connection. Used only in events of the partition's owner. */
+    private final Map<String, Integer> waiting = new HashMap<>();
+
+    /**
+     * All that later steps need from the records, so that they do not unpack them again.
+     *
+     * @param schemas null if the topic needs none
+     * @param valid null if there is a failure
+     */
+    record Unpacked(RecordSchemas schemas, ValidatedRecords valid, RuntimeException failure) {}
+
+    PendingUnpacking(HostedPartition hosted) {
+        this.hosted = hosted;
+    }
+
+    @Override
+    public Result check(PartitionAppend append) {
+        boolean isBehind = !waiting.isEmpty() && waiting.containsKey(append.connection());
+        if (!isBehind && !append.isCompressed()) {
+            return Step.CONTINUE;
+        }
+        PartitionLog log = hosted.partition().log();
+        RequestUnpacking request = append.unpacking();
+        if (!isBehind && unpack(append, log, request.budget())) {
+            return Step.CONTINUE;
+        }
+        long queuedNs = hosted.owner().nanoseconds();
+        if (!request.submit(() -> unpackQueued(append, log, queuedNs))) {
+            return append.rejection(Errors.REQUEST_TIMED_OUT.exception("Too many requests wait to be unpacked"));
+        }
+        waiting.merge(append.connection(), 1, Integer::sum);
+        return Step.WAIT;
+    }
+
+    /** Runs on a thread of the queue. */
+    private void unpackQueued(PartitionAppend append, PartitionLog log, long queuedNs) {
+        boolean isInTime = hosted.owner().nanoseconds() - queuedNs <= MAX_WAIT_NS;
+        if (isInTime) {
+            unpack(append, log, new UnpackBudget(Long.MAX_VALUE));
+        }
+        hosted.executeAlways(() -> {
+            append.unpacking().onDone();
+            waiting.computeIfPresent(append.connection(), (connection, count) -> count == 1 ? null : count - 1);
+            append.resume(
+                    isInTime
+                            ? Step.CONTINUE
+                            : append.rejection(
+                                    Errors.REQUEST_TIMED_OUT.exception("It waited too long to be unpacked")));
+        });
+    }
+
+    /** Returns whether the budget was enough. A partition without a log refuses the append anyway. */
+    private boolean unpack(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+        if (log == null || !append.isCompressed()) {
+            return true;
+        }
+        long beginNs = append.countsTime() ? hosted.owner().nanoseconds() : -1;
+        Unpacked unpacked = budget.isSpent() ? null : read(append, log, budget);
+        if (beginNs != -1) {
+            append.addTimeNs(hosted.owner().nanoseconds() - beginNs);
+        }
+        append.unpacked(unpacked);
+        return unpacked != null;
+    }
+
+    /** Returns null if the budget runs out. The batch is unchanged then. */
+    private static Unpacked read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+        RecordSchemas schemas = null;
+        try {
+            schemas = PendingSchemas.read(append, log, budget);
+            return budget.isSpent() ? null : new Unpacked(schemas, log.validate(append.records(), budget), null);
+        } catch (RuntimeException | Error e) {
+            RuntimeException failure = Failures.triage(e);
+            return budget.isSpent() ? null : new Unpacked(schemas, null, failure);
+        }
+    }
+}

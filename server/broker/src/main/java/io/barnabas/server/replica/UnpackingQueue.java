@@ -1,0 +1,84 @@
+package io.barnabas.server.replica;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the work that unpacks too much for a network thread. Each user's tasks run one at a time in their order, and users take
+ * turns. So one user never has all threads. Thread-safe.
+ */
+public final class UnpackingQueue {
+    /** A quarter of the default memory for usual requests, which the producers of all users need. */
+    static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnpackingQueue.class);
+
+    private final Executor threads;
+    /** The first task of each user is running, or waits for a thread. */
+    private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
+
+    private final Map<Object, Long> heldBytes = new HashMap<>();
+
+    /** @param threads at least two */
+    public UnpackingQueue(Executor threads) {
+        this.threads = threads;
+    }
+
+    /** Counts request memory that stays in use while the user's tasks wait. Returns false if the user has too much. */
+    synchronized boolean hold(Object user, long bytes) {
+        if (heldBytes.getOrDefault(user, 0L) + bytes > MAX_HELD_BYTES) {
+            return false;
+        }
+        heldBytes.merge(user, bytes, Long::sum);
+        return true;
+    }
+
+    synchronized void release(Object user, long bytes) {
+        heldBytes.computeIfPresent(user, (same, held) -> held == bytes ? null : held - bytes);
+    }
+
+    /** Runs the task after the user's earlier ones, unless the broker stops. The caller limits their number. */
+    public void execute(Object user, Runnable task) {
+        if (add(user, task)) {
+            start(user, task);
+        }
+    }
+
+    private synchronized boolean add(Object user, Runnable task) {
+        Queue<Runnable> ofUser = tasks.computeIfAbsent(user, first -> new ArrayDeque<>());
+        ofUser.add(task);
+        return ofUser.size() == 1;
+    }
+
+    private void start(Object user, Runnable task) {
+        try {
+            threads.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    Runnable next = next(user);
+                    if (next != null) {
+                        start(user, next);
+                    }
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The requests of {} that wait to be unpacked are dropped, because the broker stops", user);
+        }
+    }
+
+    private synchronized Runnable next(Object user) {
+        Queue<Runnable> ofUser = tasks.get(user);
+        ofUser.remove();
+        if (ofUser.isEmpty()) {
+            tasks.remove(user);
+        }
+        return ofUser.peek();
+    }
+}

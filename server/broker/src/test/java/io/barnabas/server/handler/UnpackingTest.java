@@ -1,0 +1,237 @@
+package io.barnabas.server.handler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.barnabas.common.message.ListOffsetsRequestData;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.message.ProduceRequestData;
+import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
+import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
+import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.coordination.TopicAdmin.NewTopic;
+import io.barnabas.server.network.SocketServerTest;
+import io.barnabas.server.security.KafkaPrincipal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.SimpleRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A network thread unpacks only the budget of a request. The test's own thread takes the place of the other threads. */
+class UnpackingTest {
+    /** A request without bytes has a budget of 256 KiB. */
+    private static final int LARGE = 400_000;
+
+    private static final int SMALL = 100_000;
+
+    private final Queue<Runnable> queued = new ConcurrentLinkedQueue<>();
+    private TestBroker broker;
+    private int sizeOfRequests;
+
+    @BeforeEach
+    void start(@TempDir Path logDir) throws IOException {
+        broker = new TestBroker(logDir, Map.of());
+        broker.unpackersInUse = queued::add;
+        broker.cluster.create("t", 1);
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    private static MemoryRecords batch(int magic, String codec, int valueBytes, int records) {
+        SimpleRecord[] all = Collections.nCopies(records, new SimpleRecord(1, new byte[valueBytes]))
+                .toArray(SimpleRecord[]::new);
+        return new MemoryRecords(org.apache.kafka.common.record.MemoryRecords.withRecords(
+                        (byte) magic, Compression.of(codec).build(), all)
+                .buffer());
+    }
+
+    private static MemoryRecords zstd(int valueBytes) {
+        return batch(2, "zstd", valueBytes, 1);
+    }
+
+    /** Each user has one connection. */
+    private FakeContext produce(String user, String topic, MemoryRecords... batches) {
+        var data = Stream.of(batches)
+                .map(batch -> new PartitionProduceData().setRecords(batch))
+                .toList();
+        var topics = List.of(new TopicProduceData().setName(topic).setPartitionData(data));
+        FakeContext context =
+                new FakeContext(ApiKeys.PRODUCE, batches[0].firstBatch().magic() < 2 ? 2 : 9) {
+                    @Override
+                    public int requestBytes() {
+                        return sizeOfRequests;
+                    }
+                };
+        return context.from(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user), SecurityProtocol.SASL_PLAINTEXT)
+                .connectionId(user)
+                .handledBy(
+                        broker.handlers.forId(ApiKeys.PRODUCE.id),
+                        new ProduceRequestData().setAcks((short) 1).setTopicData(topics));
+    }
+
+    private static List<PartitionProduceResponse> results(FakeContext produce) {
+        return produce.awaited()
+                .<ProduceResponseData>response()
+                .responses()
+                .get(0)
+                .partitionResponses();
+    }
+
+    private static List<Long> offsets(FakeContext produce) {
+        return results(produce).stream()
+                .map(PartitionProduceResponse::baseOffset)
+                .toList();
+    }
+
+    private static Errors error(FakeContext produce) {
+        return Errors.forCode(results(produce).get(0).errorCode());
+    }
+
+    /** Runs queued tasks until the request is answered. */
+    private FakeContext finished(FakeContext request) {
+        SocketServerTest.await(() -> {
+            for (Runnable task = queued.poll(); task != null; task = queued.poll()) {
+                task.run();
+            }
+            return request.response != null;
+        });
+        return request;
+    }
+
+    private void create(String topic, Map<String, String> settings) {
+        broker.cluster
+                .createTopics(List.of(new NewTopic(topic, 1, (short) 1, Map.of(), settings)), false)
+                .get(topic)
+                .join();
+        SocketServerTest.await(
+                () -> !error(produce("admin", topic, batch(2, "none", 1, 1))).retriable());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, gzip", "2, snappy", "2, lz4", "2, zstd", "1, gzip", "1, snappy", "1, lz4", "0, lz4"})
+    void shouldKeepTheOrderOfAConnectionWhileOthersContinue(int magic, String codec) {
+        // When
+        FakeContext large = produce("alice", "t", batch(magic, codec, LARGE, 1));
+        FakeContext behind = produce("alice", "t", batch(2, "none", 1, 1));
+
+        // Then
+        assertEquals(List.of(0L), offsets(produce("bob", "t", batch(magic, codec, SMALL, 1))));
+        assertEquals(List.of(1L), offsets(finished(large)));
+        assertEquals(List.of(2L), offsets(finished(behind)));
+    }
+
+    @Test
+    void shouldShareTheBudgetAmongTheBatchesOfARequest() {
+        FakeContext produce = produce("alice", "t", zstd(SMALL), zstd(SMALL), zstd(SMALL), zstd(1));
+
+        assertEquals(List.of(2L), offsets(produce("bob", "t", zstd(1))));
+        assertEquals(List.of(0L, 1L, 3L, 4L), offsets(finished(produce)));
+    }
+
+    @Test
+    void shouldGiveEachUserOneThreadInTurn() {
+        // Given
+        FakeContext first = produce("alice", "t", zstd(LARGE), zstd(LARGE));
+        FakeContext other = produce("bob", "t", zstd(LARGE));
+        SocketServerTest.await(() -> queued.size() == 2);
+
+        // When
+        finished(first);
+
+        // Then
+        assertEquals(List.of(0L, 2L), offsets(first));
+        assertEquals(List.of(1L), offsets(other));
+    }
+
+    @Test
+    void shouldLimitTheRequestMemoryThatAUserHoldsInTheQueue() {
+        // Given
+        produce("alice", "t", zstd(LARGE));
+        produce("bob", "t", zstd(LARGE));
+        sizeOfRequests = 1_000_000;
+        for (int i = 0; i < 7; i++) {
+            produce("alice", "t", zstd(1));
+        }
+        FakeContext last = produce("alice", "t", zstd(1));
+
+        // When, then
+        assertEquals(Errors.REQUEST_TIMED_OUT, error(produce("alice", "t", zstd(1))));
+        FakeContext other = produce("bob", "t", zstd(1));
+        assertEquals(Errors.NONE, error(finished(other)));
+        assertEquals(Errors.NONE, error(finished(last)));
+        assertEquals(Errors.NONE, error(produce("alice", "t", zstd(1))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cleanup.policy, compact", "confluent.value.schema.validation, true"})
+    void shouldRefuseInvalidRecordsInTheQueueToo(String key, String value) {
+        create("strict", Map.of(key, value));
+        FakeContext produce = produce("alice", "strict", batch(2, "zstd", 1, 50_000));
+
+        SocketServerTest.await(() -> !queued.isEmpty());
+        assertEquals(Errors.INVALID_RECORD, error(finished(produce)));
+    }
+
+    @Test
+    void shouldListALimitedNumberOfRefusedRecords() {
+        create("keyed", Map.of("cleanup.policy", "compact"));
+        MemoryRecords[] batches =
+                Stream.generate(() -> batch(2, "none", 1, 1_000)).limit(20).toArray(MemoryRecords[]::new);
+
+        List<PartitionProduceResponse> results = results(produce("alice", "keyed", batches));
+
+        assertEquals(
+                10_010,
+                results.stream()
+                        .mapToInt(result -> result.recordErrors().size())
+                        .sum());
+    }
+
+    @Test
+    void shouldSearchForATimestampInTheQueue() {
+        // Given
+        produce("alice", "t", zstd(1)).awaited();
+        var topic =
+                new ListOffsetsTopic().setName("t").setPartitions(List.of(new ListOffsetsPartition().setTimestamp(1)));
+
+        // When
+        FakeContext search = new FakeContext(ApiKeys.LIST_OFFSETS, 7)
+                .handledBy(
+                        broker.handlers.forId(ApiKeys.LIST_OFFSETS.id),
+                        new ListOffsetsRequestData().setReplicaId(-1).setTopics(List.of(topic)));
+
+        // Then
+        assertNull(search.response);
+        assertEquals(
+                0,
+                finished(search)
+                        .<ListOffsetsResponseData>response()
+                        .topics()
+                        .get(0)
+                        .partitions()
+                        .get(0)
+                        .offset());
+    }
+}
