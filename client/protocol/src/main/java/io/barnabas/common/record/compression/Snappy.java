@@ -11,11 +11,6 @@ import org.xerial.snappy.SnappyError;
  * (int32) and one snappy block each. Data without this magic is one bare snappy block, as librdkafka writes it.
  */
 public final class Snappy {
-    static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
-    static final int HEADER_SIZE = 16;
-    static final int VERSION = 1;
-    static final int BLOCK_SIZE = 32 * 1024;
-
     private Snappy() {}
 
     public static OutputStream compress(OutputStream out) throws IOException {

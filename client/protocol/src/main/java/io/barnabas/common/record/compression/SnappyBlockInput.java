@@ -27,16 +27,16 @@ final class SnappyBlockInput extends InputStream {
     }
 
     private boolean readHeader() {
-        if (data.remaining() < Snappy.HEADER_SIZE) {
+        if (data.remaining() < SnappyBlockOutput.HEADER_SIZE) {
             return false;
         }
-        for (int i = 0; i < Snappy.MAGIC.length; i++) {
-            if (data.get(data.position() + i) != Snappy.MAGIC[i]) {
+        for (int i = 0; i < SnappyBlockOutput.MAGIC.length; i++) {
+            if (data.get(data.position() + i) != SnappyBlockOutput.MAGIC[i]) {
                 return false;
             }
         }
         // Two version numbers follow. Kafka ignores them, and not all clients write the usual ones.
-        data.position(data.position() + Snappy.HEADER_SIZE);
+        data.position(data.position() + SnappyBlockOutput.HEADER_SIZE);
         return true;
     }
 

@@ -6,18 +6,23 @@ import java.nio.ByteBuffer;
 
 /** Gathers 32 KiB at a time and writes each as one snappy block. */
 final class SnappyBlockOutput extends OutputStream {
+    static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
+    static final int HEADER_SIZE = 16;
+    private static final int VERSION = 1;
+    private static final int BLOCK_SIZE = 32 * 1024;
+
     private final OutputStream out;
-    private final byte[] pending = new byte[Snappy.BLOCK_SIZE];
-    private final byte[] compressed = new byte[4 + org.xerial.snappy.Snappy.maxCompressedLength(Snappy.BLOCK_SIZE)];
+    private final byte[] pending = new byte[BLOCK_SIZE];
+    private final byte[] compressed = new byte[4 + org.xerial.snappy.Snappy.maxCompressedLength(BLOCK_SIZE)];
     private int size;
     private boolean closed;
 
     SnappyBlockOutput(OutputStream out) throws IOException {
         this.out = out;
-        out.write(ByteBuffer.allocate(Snappy.HEADER_SIZE)
-                .put(Snappy.MAGIC)
-                .putInt(Snappy.VERSION)
-                .putInt(Snappy.VERSION)
+        out.write(ByteBuffer.allocate(HEADER_SIZE)
+                .put(MAGIC)
+                .putInt(VERSION)
+                .putInt(VERSION)
                 .array());
     }
 

@@ -49,7 +49,7 @@ class SnappyTest {
             }
             byte[] framed = out.toByteArray();
             assertArrayEquals(plain, readAll(ByteBuffer.wrap(framed), 1 + random.nextInt(70_000)));
-            framed[Snappy.HEADER_SIZE - 1] = 0;
+            framed[SnappyBlockOutput.HEADER_SIZE - 1] = 0;
             assertArrayEquals(plain, readAll(ByteBuffer.wrap(framed), 1 + random.nextInt(70_000)), "another version");
         }
     }
@@ -105,8 +105,11 @@ class SnappyTest {
     void shouldRefuseLengthsThatTheBytesCannotHold() {
         byte[] claim = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 0, 0};
         assertThrows(IOException.class, () -> readAll(ByteBuffer.wrap(claim), 100));
-        ByteBuffer framed =
-                ByteBuffer.allocate(24).put(Snappy.MAGIC).putInt(1).putInt(1).putInt(Integer.MAX_VALUE);
+        ByteBuffer framed = ByteBuffer.allocate(24)
+                .put(SnappyBlockOutput.MAGIC)
+                .putInt(1)
+                .putInt(1)
+                .putInt(Integer.MAX_VALUE);
         assertThrows(IOException.class, () -> readAll(framed.rewind(), 100));
     }
 
