@@ -149,7 +149,10 @@ final class LocalLog {
     boolean shouldRoll(int size, long maxTimestamp, long lastOffset) throws IOException {
         LogConfig now = config;
         LogSegment active = segments.last();
-        return !active.takesAppends(keyForNewSegments())
+        // A truncation into a gap leaves such a segment. It counts as flushed, so it must not get a new header.
+        boolean isEmptied = active.size() == 0 && active.baseOffset() < logEndOffset.messageOffset();
+        return isEmptied
+                || !active.takesAppends(keyForNewSegments())
                 || active.shouldRoll(new RollParams(
                         now.maxSegmentMs(),
                         now.segmentBytes(),

@@ -1,6 +1,9 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
@@ -11,8 +14,10 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -211,7 +216,27 @@ final class LogLoader {
 
     /** Null if the file is not encrypted. */
     private SegmentKey keyOf(Path file) throws IOException {
-        return context.logDir().keys().isMarked(context.logDir()) ? SegmentKey.read(file, key) : null;
+        SegmentKey found = context.logDir().keys().isMarked(context.logDir()) ? SegmentKey.read(file, key) : null;
+        long baseOffset = LogFileNames.offset(file.getFileName().toString());
+        boolean flushed = baseOffset >= 0 && baseOffset < checkpoint.recoveryPoint();
+        // Only an unflushed header can be torn. Recovery would cut the file to zero bytes.
+        if (found == null && key != null && flushed && !isPlain(file, baseOffset)) {
+            throw new KeyUnavailableException("The header of " + file + " is damaged, and holds the key of that"
+                    + " segment. See \"Damaged files\" in docs/storage.md.");
+        }
+        return found;
+    }
+
+    /** Whether the file is empty, or begins with a batch of its segment. */
+    private static boolean isPlain(Path file, long baseOffset) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            int size = (int) Math.min(Integer.MAX_VALUE, channel.size());
+            FileBatchCursor cursor = new FileRecords(channel, 0, size).batches(0);
+            long distance = cursor.next() ? cursor.header().headerOffset() - baseOffset : Long.MAX_VALUE;
+            return size == 0 || (distance >= Integer.MIN_VALUE && distance <= Integer.MAX_VALUE);
+        } catch (CorruptRecordException e) {
+            return false;
+        }
     }
 
     private static List<Long> snapshots(List<String> names) {

@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
@@ -129,6 +131,54 @@ class EncryptedLogTest {
         assertTrue(logs.manager.upkeep().postponed().get(TP).endsWith("encryption.key is missing."));
         assertArrayEquals(before, Files.readAllBytes(segment));
         assertEquals(marked, isMarked());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40})
+    void shouldKeepALogOfflineAndUnchangedWhileAFlushedHeaderIsDamaged(int position) throws IOException {
+        // Given
+        logs.append(3, "a");
+        Path segment = logs.log().logSegments().get(0).logFile();
+        logs.close();
+        flip(segment, position);
+        Map<Path, String> before = RewrittenLogs.files(segment.getParent());
+
+        // When
+        logs.start();
+
+        // Then
+        assertTrue(logs.manager.upkeep().postponed().get(TP).startsWith("The header of " + segment));
+        assertEquals(before, RewrittenLogs.files(segment.getParent()));
+        flip(segment, position);
+        logs.manager.upkeep().retry(true);
+        assertEquals(3, logs.records().size());
+    }
+
+    @Test
+    void shouldRecoverFromATornHeaderAfterATruncationIntoAGap() throws IOException {
+        // Given
+        MemoryRecords fetched = RewrittenLogs.batch(Compression.NONE, "a").build();
+        fetched.batches().forEach(batch -> batch.setLastOffset(20));
+        logs.log().appendAsFollower(fetched);
+        logs.log().truncateTo(10);
+        logs.log().flush();
+        logs.manager.checkpointLogRecoveryOffsets();
+        logs.append(1, "b");
+        Path segment = logs.log().state.local.segments().last().logFile();
+
+        // When
+        logs.kill();
+        flip(segment, 40);
+        logs.start();
+
+        // Then
+        assertEquals(10, logs.log().logEndOffset());
+    }
+
+    private static void flip(Path file, int position) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[position] ^= 1;
+        Files.write(file, bytes);
     }
 
     @Test
