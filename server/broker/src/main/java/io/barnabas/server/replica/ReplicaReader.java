@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.LogReadInfo;
 import io.barnabas.partition.Partition;
@@ -150,7 +151,8 @@ final class ReplicaReader {
                     partition.topicPartition(),
                     Failures.triage(e));
             hosted.traffic().mark(TrafficMetric.FAILED_FETCH_REQUESTS, 1);
-            return PartitionRead.failed(Errors.UNKNOWN_SERVER_ERROR);
+            return PartitionRead.failed(
+                    e instanceof CorruptRecordException ? Errors.CORRUPT_MESSAGE : Errors.UNKNOWN_SERVER_ERROR);
         }
     }
 

@@ -50,7 +50,7 @@ final class LogReader {
             int maxPosition = segment.baseOffset() == limit.segmentBaseOffset()
                     ? limit.relativePositionInSegment()
                     : segment.size();
-            SegmentSlice slice = segment.read(startOffset, maxLength, maxPosition, minOneMessage);
+            SegmentSlice slice = segment.read(startOffset, log.endOf(segment), maxLength, maxPosition, minOneMessage);
             if (slice != null) {
                 log.gaps().throwIfAnyBetween(startOffset, segment.baseOffset());
                 return found(startOffset, segment, slice, abortedTxns);
@@ -184,8 +184,7 @@ final class LogReader {
             throws IOException {
         List<AbortedTxn> aborted = null;
         if (abortedTxns) {
-            LogSegment next = log.segments().higher(segment.baseOffset());
-            long end = next == null ? log.logEndOffset().messageOffset() : next.baseOffset();
+            long end = log.endOf(segment);
             long bound = segment.fetchUpperBoundOffset(
                             startOffset, slice.position(), slice.records().sizeInBytes())
                     .orElse(end);

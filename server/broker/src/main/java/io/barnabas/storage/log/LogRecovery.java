@@ -99,7 +99,7 @@ final class LogRecovery {
         try {
             active.txnIndex().sanityCheck(active.baseOffset());
             long end = active.readNextOffset();
-            if (end >= 0) {
+            if (end >= Math.max(0, checkpoint.recoveryPoint())) {
                 return end;
             }
         } catch (CorruptIndexException e) {
@@ -186,7 +186,8 @@ final class LogRecovery {
     private long endOf(LogSegment segment) throws IOException {
         long end = segment.readNextOffset();
         if (end < 0) {
-            throw new IOException("Segment " + segment.logFile() + " changed while it was being recovered");
+            // No IOException, which would take the whole log directory offline.
+            throw new CorruptRecordException("Segment " + segment.logFile() + " is still damaged after its recovery");
         }
         return end;
     }

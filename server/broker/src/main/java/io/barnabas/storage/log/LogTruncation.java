@@ -108,6 +108,11 @@ final class LogTruncation {
                 return;
             }
             throwIfShortOfDescriptors();
+            LogSegment last = local.segments().floor(targetOffset);
+            if (last != null) {
+                // Throws at damage, before anything has changed.
+                last.translateOffset(targetOffset);
+            }
             lowerRecoveryPoint(targetOffset);
             LOG.info("{} Truncating to offset {}", local.logIdent(), targetOffset);
             if (local.segments().first().baseOffset() > targetOffset) {

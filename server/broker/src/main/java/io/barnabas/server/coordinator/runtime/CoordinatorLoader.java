@@ -78,7 +78,7 @@ final class CoordinatorLoader {
             }
             FetchDataInfo piece = log.read(offset, bufferBytes, FetchIsolation.LOG_END, true);
             // An empty segment above a gap of compaction ends the log above its last batch.
-            boolean isEnd = piece.records().sizeInBytes() == 0 && !hasBatchAt(end - 1);
+            boolean isEnd = piece.records().sizeInBytes() == 0;
             long next = isEnd ? end : replay(inMemory(piece), offset);
             if (next == offset) {
                 throw new CorruptRecordException(
@@ -87,13 +87,6 @@ final class CoordinatorLoader {
             offset = next;
         }
         return null;
-    }
-
-    /** A read at a batch whose length is damaged is empty too, but the index finds the batches behind it. */
-    private boolean hasBatchAt(long wanted) throws IOException {
-        RecordBatch first =
-                inMemory(log.read(wanted, 1, FetchIsolation.LOG_END, true)).firstBatch();
-        return first != null && first.baseOffset() <= wanted;
     }
 
     private MemoryRecords inMemory(FetchDataInfo piece) throws IOException {
@@ -111,8 +104,14 @@ final class CoordinatorLoader {
     /** Returns the next offset to read. */
     private long replay(MemoryRecords piece, long from) {
         long next = from;
+        long gapStart = -1;
         for (RecordBatch batch : piece.batches()) {
             batch.ensureValid();
+            // The checksum does not cover the offset.
+            if (next > from && batch.headerOffset() < next) {
+                throw new CorruptRecordException("The batch behind offset " + (next - 1) + " has a lower offset");
+            }
+            gapStart = batch.headerOffset() > next ? next : -1;
             if (batch.isControlBatch()) {
                 endTransaction(batch);
             } else {
@@ -124,6 +123,10 @@ final class CoordinatorLoader {
             }
             bytes += batch.sizeInBytes();
             next = batch.nextOffset();
+        }
+        if (gapStart > from) {
+            // The last offset may be too high, which would skip batches. The log checks the first batch of a read.
+            log.read(gapStart, 1, FetchIsolation.LOG_END, false);
         }
         return next;
     }

@@ -33,6 +33,7 @@ public final class LogSegment {
     private final OffsetIndex offsetIndex;
     private final TimeIndex timeIndex;
     private final TransactionIndex txnIndex;
+    private final BatchSearch search;
     private final long baseOffset;
     private final SegmentConfig config;
 
@@ -61,6 +62,7 @@ public final class LogSegment {
                 baseOffset,
                 config.maxIndexSize());
         txnIndex = new TransactionIndex(LogFileNames.file(directory, baseOffset, LogFileNames.TXN_INDEX + mark));
+        search = new BatchSearch(log, offsetIndex, timeIndex);
     }
 
     /** A new segment, with its files. What is there under their names is emptied. */
@@ -150,6 +152,10 @@ public final class LogSegment {
 
     public TransactionIndex txnIndex() {
         return txnIndex;
+    }
+
+    BatchSearch search() {
+        return search;
     }
 
     LogFile log() {
@@ -272,27 +278,29 @@ public final class LogSegment {
         return log.slice(0, log.size());
     }
 
-    /** The batch that holds {@code offset}, or the first one after it; null if there is none. */
+    /**
+     * The batch that holds {@code offset}, or the first one after it; null if there is none.
+     *
+     * @throws CorruptRecordException if damage hides it
+     */
     public FileBatchCursor translateOffset(long offset) throws IOException {
-        FileBatchCursor cursor = batches(offsetIndex.lookup(offset).position());
-        while (cursor.next()) {
-            if (cursor.header().lastOffset() >= offset) {
-                return cursor;
-            }
-        }
-        return null;
+        return search.find(offset);
     }
 
     /**
      * The batches from the one that holds {@code startOffset} on.
      *
+     * @param endOffset the first offset above this segment
      * @param maxSize a limit in bytes
      * @param maxPosition where reading must stop in the file
      * @param minOneMessage true to return the first batch even if it is larger than {@code maxSize}
      * @return null if all offsets of this segment are below {@code startOffset}
      */
-    public SegmentSlice read(long startOffset, int maxSize, int maxPosition, boolean minOneMessage) throws IOException {
-        RecentBatches.Place first = find(startOffset);
+    public SegmentSlice read(long startOffset, long endOffset, int maxSize, int maxPosition, boolean minOneMessage)
+            throws IOException {
+        RecentBatches recent = recentBatches;
+        RecentBatches.Place known = recent == null ? null : recent.find(startOffset);
+        RecentBatches.Place first = known != null ? known : search.findForRead(startOffset, endOffset);
         if (first == null) {
             return null;
         }
@@ -304,23 +312,9 @@ public final class LogSegment {
         return new SegmentSlice(start, log.slice(start, Math.min(size, available)), incomplete);
     }
 
-    private RecentBatches.Place find(long offset) throws IOException {
-        RecentBatches recent = recentBatches;
-        RecentBatches.Place known = recent == null ? null : recent.find(offset);
-        if (known != null) {
-            return known;
-        }
-        FileBatchCursor found = translateOffset(offset);
-        return found == null
-                ? null
-                : new RecentBatches.Place(
-                        offset, found.position(), found.header().sizeInBytes());
-    }
-
     /** A cursor over the batches from {@code position} on, which must be where one starts. */
     public FileBatchCursor batches(int position) throws IOException {
-        int size = log.size();
-        return log.slice(0, size).batches(Math.min(position, size));
+        return search.batches(position);
     }
 
     /**
@@ -329,25 +323,13 @@ public final class LogSegment {
      */
     public OptionalLong fetchUpperBoundOffset(long startOffset, int position, int size) throws IOException {
         OffsetPosition bound = offsetIndex.fetchUpperBound(new OffsetPosition(startOffset, position), size);
-        return bound == null ? OptionalLong.empty() : OptionalLong.of(bound.offset());
+        // With a bound that is too low, a read would lack aborted transactions.
+        return bound == null || !search.confirms(bound) ? OptionalLong.empty() : OptionalLong.of(bound.offset());
     }
 
-    /** The offset after the last batch; -1 if the bytes after the last index entry are not all whole batches. */
+    /** The offset after the last batch; -1 if the last index entry or the headers from there on are damaged. */
     public long readNextOffset() throws IOException {
-        if (log.size() == 0) {
-            return baseOffset;
-        }
-        OffsetPosition last = offsetIndex.lastEntry();
-        FileBatchCursor cursor = batches(last == null ? 0 : last.position());
-        long next = -1L;
-        try {
-            while (cursor.next()) {
-                next = cursor.header().nextOffset();
-            }
-        } catch (CorruptRecordException e) {
-            return -1L;
-        }
-        return cursor.nextPosition() == log.size() ? next : -1L;
+        return search.nextOffset();
     }
 
     /**

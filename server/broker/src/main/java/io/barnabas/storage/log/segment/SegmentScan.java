@@ -6,7 +6,6 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordCursor;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
-import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -43,7 +42,7 @@ public final class SegmentScan {
         }
         while (true) {
             RecordBatch batch = reader.readValid(validBytes);
-            if (batch == null || !follows(batch, nextOffset)) {
+            if (batch == null || !segment.search().follows(batch, nextOffset)) {
                 break;
             }
             int entries = segment.offsetIndex().entries();
@@ -82,8 +81,11 @@ public final class SegmentScan {
             RecordBatch header = cursor.header();
             boolean last = header.nextOffset() == endOffset;
             onBatch.accept(header.isControlBatch() ? cursor.load(Integer.MAX_VALUE) : header);
-            if (last || !cursor.next()) {
+            if (last || cursor.nextPosition() == segment.size()) {
                 return;
+            }
+            if (!BatchSearch.tryNext(cursor)) {
+                throw segment.search().damaged(cursor.nextPosition());
             }
         }
     }
@@ -92,9 +94,8 @@ public final class SegmentScan {
     public TimestampAndOffset findOffsetByTimestamp(long timestamp, long startingOffset) throws IOException {
         TimeIndexEntry indexed = segment.timeIndex().lookup(timestamp);
         long from = Math.max(indexed.offset(), startingOffset);
-        FileBatchCursor cursor =
-                segment.batches(segment.offsetIndex().lookup(from).position());
-        while (cursor.next()) {
+        FileBatchCursor cursor = segment.translateOffset(from);
+        for (; cursor != null; cursor = cursor.next() ? cursor : null) {
             RecordBatch header = cursor.header();
             if (header.lastOffset() < startingOffset || header.maxTimestamp() < timestamp) {
                 continue;
@@ -179,21 +180,13 @@ public final class SegmentScan {
     /** The largest time stamp, from the time index and the batches behind its last entry. */
     TimeIndexEntry maxTimestamp() throws IOException {
         TimeIndexEntry max = segment.timeIndex().lastEntry();
-        OffsetPosition indexed = segment.offsetIndex().lookup(max.offset());
-        FileBatchCursor cursor = segment.batches(indexed.position());
-        while (cursor.next()) {
+        FileBatchCursor cursor = segment.translateOffset(max.offset());
+        for (; cursor != null; cursor = cursor.next() ? cursor : null) {
             RecordBatch header = cursor.header();
             if (header.maxTimestamp() > max.timestamp()) {
                 max = new TimeIndexEntry(header.maxTimestamp(), header.lastOffset());
             }
         }
         return max;
-    }
-
-    /** The checksum does not cover a batch's offset, so this checks that the offsets increase. */
-    private boolean follows(RecordBatch batch, long nextOffset) {
-        return batch.headerOffset() >= nextOffset
-                && batch.lastOffset() >= batch.headerOffset()
-                && segment.offsetIndex().canAppendOffset(batch.lastOffset());
     }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.storage.log.segment;
 
-import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.index.CorruptIndexException;
@@ -74,7 +73,7 @@ public final class TrustedPart {
         FileBatchCursor cursor = segment.batches(from);
         long next = segment.baseOffset();
         while (next != recoveryPoint) {
-            if (!hasNext(cursor)) {
+            if (!BatchSearch.tryNext(cursor)) {
                 return null;
             }
             RecordBatch header = cursor.header();
@@ -98,13 +97,5 @@ public final class TrustedPart {
         return indexed != null
                 && (first.lastOffset() > indexed.offset()
                         || first.maxTimestamp() >= 0 && segment.timeIndex().entries() == 0);
-    }
-
-    private static boolean hasNext(FileBatchCursor cursor) throws IOException {
-        try {
-            return cursor.next();
-        } catch (CorruptRecordException e) {
-            return false;
-        }
     }
 }

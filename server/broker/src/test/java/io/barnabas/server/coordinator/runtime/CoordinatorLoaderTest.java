@@ -38,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CoordinatorLoaderTest {
     private static final int BUFFER = 200;
@@ -232,9 +234,11 @@ class CoordinatorLoaderTest {
         assertEquals(List.of("0 a=1", "9 a=2"), replayed);
     }
 
-    @Test
-    void shouldNotTakeADamagedLengthForTheEndOfTheLog(@TempDir Path dir) throws IOException {
-        // Given four batches, of which the second claims to be longer than the file
+    @ParameterizedTest
+    @CsvSource({"9, 1, 200", "7, 0, 1000", "7, 64, 1000", "7, 64, 250"})
+    void shouldNotSkipRecordsBehindADamagedLengthOrOffset(int field, byte value, int bufferBytes, @TempDir Path dir)
+            throws IOException {
+        // Given four batches, of which the second claims to be longer than the file, or has another offset
         TopicPartition tp = new TopicPartition("__consumer_offsets", 7);
         try (LogManager manager = start(dir)) {
             UnifiedLog written = manager.getOrCreateLog(tp, Optional.empty());
@@ -248,14 +252,14 @@ class CoordinatorLoaderTest {
         }
         Path file = dir.resolve("__consumer_offsets-7/00000000000000000000.log");
         byte[] bytes = Files.readAllBytes(file);
-        bytes[bytes.length / 4 + Long.BYTES + 1] = 1;
+        bytes[bytes.length / 4 + field] = value;
         Files.write(file, bytes);
 
         // When / Then
         try (LogManager manager = start(dir)) {
             CoordinatorLoader ofDamaged =
                     new CoordinatorLoader(tp, manager.getLog(tp).orElseThrow(), shard, SERDE, new GroupLoadReporter(1));
-            assertThrows(CorruptRecordException.class, () -> ofDamaged.load(BUFFER, () -> true));
+            assertThrows(CorruptRecordException.class, () -> ofDamaged.load(bufferBytes, () -> true));
         }
     }
 
