@@ -54,6 +54,7 @@ final class LogLoader {
     private Set<Long> unindexed;
     private LeaderEpochFileCache epochs;
     private ProducerState producers;
+    private LogTopicId topicId;
     private TopicKey key;
     private RollMarks marks;
     private LogRecovery recovery;
@@ -99,6 +100,7 @@ final class LogLoader {
     void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
+        topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
         LogKeys keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit.
@@ -122,11 +124,15 @@ final class LogLoader {
      * @throws LoadCancelledException when it was cancelled; the files are in the same state as after a crash
      */
     UnifiedLog finish() throws IOException {
+        List<LogSegment> toIndex = segments.all().stream()
+                .filter(segment -> unindexed.contains(segment.baseOffset()))
+                .toList();
+        for (LogSegment segment : toIndex) {
+            recovery.throwIfNotIndexable(segment);
+        }
         LostEpochs.restore(segments, checkpoint.logStartOffset(), checkpoint.recoveryPoint(), epochs, ident);
-        for (LogSegment segment : segments.all()) {
-            if (unindexed.contains(segment.baseOffset())) {
-                recovery.rebuildIndexes(segment);
-            }
+        for (LogSegment segment : toIndex) {
+            recovery.rebuildIndexes(segment);
         }
         long logEndOffset = recovery.recover();
         long logStartOffset =
@@ -169,7 +175,7 @@ final class LogLoader {
                 checkpoint.hadCleanShutdown()
                         ? Math.min(checkpoint.recoveryPoint(), logEndOffset)
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
-        UnifiedLog log = new UnifiedLog(local, epochs, producers, logStartOffset);
+        UnifiedLog log = new UnifiedLog(local, topicId, epochs, producers, logStartOffset);
         log.updateHighWatermark(Math.min(checkpoint.highWatermark(), logEndOffset));
         log.repair().onLoaded(names);
         return log;

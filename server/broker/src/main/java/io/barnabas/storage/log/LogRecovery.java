@@ -6,6 +6,7 @@ import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
+import io.barnabas.storage.log.segment.SegmentScan;
 import io.barnabas.storage.log.segment.TrustedPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,11 +80,21 @@ final class LogRecovery {
         return checkpoint.hadCleanShutdown() ? endOfCleanLog() : recover(checkpoint.recoveryPoint());
     }
 
-    /** Rebuilds a missing index and checks the segment for damage, unless {@link #recover} reads the segment anyway. */
-    void rebuildIndexes(LogSegment segment) throws IOException {
-        boolean recovered = !checkpoint.hadCleanShutdown()
+    /** @throws CorruptRecordException if {@link #rebuildIndexes} would cut a hole into the log */
+    void throwIfNotIndexable(LogSegment segment) throws IOException {
+        if (!isRecovered(segment) && segment != segments.last()) {
+            new SegmentScan(segment).throwIfDamaged();
+        }
+    }
+
+    private boolean isRecovered(LogSegment segment) {
+        return !checkpoint.hadCleanShutdown()
                 && unflushed(checkpoint.recoveryPoint()).contains(segment);
-        if (segment.size() > 0 && !recovered) {
+    }
+
+    /** Rebuilds a missing index, unless {@link #recover} reads the segment anyway. */
+    void rebuildIndexes(LogSegment segment) throws IOException {
+        if (segment.size() > 0 && !isRecovered(segment)) {
             LOG.error(
                     "{} Could not find offset index file corresponding to log file {}, recovering segment and "
                             + "rebuilding index files...",

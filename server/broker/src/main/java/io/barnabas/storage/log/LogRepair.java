@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
@@ -11,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -34,6 +37,9 @@ public final class LogRepair {
     private final LogFlush flush;
     private final SegmentReplacements replacements;
     private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    /** Segments whose indexes cannot be built again. Reads that need them fail. */
+    private final Set<LogSegment> unindexable = Collections.newSetFromMap(new WeakHashMap<>(1));
 
     /** The offset of the mark {@link LogFileNames#INCOMPLETE}; -1 without one. */
     private volatile long incompleteBelow = -1;
@@ -179,8 +185,9 @@ public final class LogRepair {
         return !names.contains(file.getFileName().toString());
     }
 
-    private static boolean lacksIndex(Set<String> names, LogSegment segment) throws IOException {
+    private boolean lacksIndex(Set<String> names, LogSegment segment) throws IOException {
         return segment.size() > 0
+                && !unindexable.contains(segment)
                 && (lacks(names, segment.offsetIndex().file())
                         || lacks(names, segment.timeIndex().file())
                         || lacksTxnIndex(names, segment));
@@ -289,22 +296,25 @@ public final class LogRepair {
     }
 
     private void rebuildIndexes(LogSegment segment, boolean withTransactions) throws IOException {
+        try {
+            new SegmentScan(segment).throwIfDamaged();
+        } catch (CorruptRecordException e) {
+            LOG.error("{} Could not build the index. Reads that need it fail. {}", local.logIdent(), e.getMessage());
+            unindexable.add(segment);
+            return;
+        }
         long base = segment.baseOffset();
         segment.offsetIndex().create();
         segment.timeIndex().create();
-        int cutBytes;
         if (withTransactions) {
             boolean hasSnapshot = Files.exists(file(base, LogFileNames.SNAPSHOT));
             ProducerState producers =
                     new ProducerState(local.context(), local.directory(), hasSnapshot ? List.of(base) : List.of());
             producers.rebuild(local.segments(), base);
             segment.txnIndex().clear();
-            cutBytes = producers.recover(segment, null, 0, batch -> {});
+            producers.recover(segment, null, 0, batch -> {});
         } else {
-            cutBytes = new SegmentScan(segment).recover(null, batch -> {});
-        }
-        if (cutBytes > 0) {
-            throw new IOException("The last " + cutBytes + " bytes of " + segment.logFile() + " were damaged");
+            new SegmentScan(segment).recover(null, batch -> {});
         }
         segment.flush();
     }

@@ -60,11 +60,15 @@ public final class UnifiedLog implements PartitionLog {
     private volatile Runnable retentionListener = () -> {};
 
     /** Put together by {@link LogLoader}. */
-    UnifiedLog(LocalLog local, LeaderEpochFileCache epochs, ProducerState producers, long logStartOffset)
-            throws IOException {
+    UnifiedLog(
+            LocalLog local,
+            LogTopicId topicId,
+            LeaderEpochFileCache epochs,
+            ProducerState producers,
+            long logStartOffset) {
         this.local = local;
         this.state = new LogState(local, epochs, producers, logStartOffset);
-        this.topicId = new LogTopicId(local.context().topicPartition(), local.directory());
+        this.topicId = topicId;
         this.flush = new LogFlush(state, topicId);
         this.appender = new LogAppender(state, flush);
         SegmentDeleter deleter = new SegmentDeleter(state);

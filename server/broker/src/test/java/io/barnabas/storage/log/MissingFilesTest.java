@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -282,6 +283,26 @@ class MissingFilesTest {
 
         // Then
         assertTrue(log.logDir().isOffline());
+    }
+
+    @Test
+    void shouldNotCutADamagedSegmentToBuildItsIndex() throws IOException {
+        // Given
+        Path segment = LogFileNames.file(log.directory(), 1, ".log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[100] ^= 1;
+        Files.write(segment, bytes);
+        remove(1, ".index");
+
+        // When it is noticed while the broker runs, and at its start
+        log.checkFiles();
+        assertEquals(4, fixture.append(log, 1, 600).firstOffset());
+        ApiException offline = assertThrows(ApiException.class, this::restart);
+
+        // Then
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, offline.error());
+        assertFalse(manager.areAllOffline());
+        assertArrayEquals(bytes, Files.readAllBytes(segment));
     }
 
     @Test

@@ -69,6 +69,25 @@ public final class SegmentScan {
     }
 
     /**
+     * Checks every batch, and changes nothing.
+     *
+     * @throws io.barnabas.common.record.CorruptRecordException if {@link #recover} would cut the segment
+     */
+    public void throwIfDamaged() throws IOException {
+        BatchReader reader = new BatchReader(segment.log());
+        long nextOffset = segment.baseOffset();
+        for (int position = 0; position < segment.size(); ) {
+            RecordBatch batch = reader.readValid(position);
+            if (batch == null || !segment.search().follows(batch, nextOffset)) {
+                segment.log().throwIfEncryptedWithoutKey();
+                throw segment.search().damaged(position);
+            }
+            position += batch.sizeInBytes();
+            nextOffset = batch.nextOffset();
+        }
+    }
+
+    /**
      * Calls {@code onBatch} for the batches that end at {@code fromOffset} or above, in order, up to {@code endOffset},
      * where a batch must begin. The rest is not read, because it may be damaged. A batch is valid during the call only.
      * It has its records only if it is a control batch: of the others, only the headers are read.
