@@ -29,6 +29,7 @@ final class LocalLog {
     private final LogSegments segments;
     private final RollMarks marks;
     private final LogGaps gaps;
+    private final TxnIndexChecksums checksums;
     private final Object directoryLock = new Object();
     private volatile Path directory;
     private volatile LogConfig config;
@@ -44,7 +45,14 @@ final class LocalLog {
 
     private volatile long flushedBytes;
 
-    LocalLog(LogContext context, Path directory, LogConfig config, LogSegments segments, RollMarks marks) {
+    LocalLog(
+            LogContext context,
+            Path directory,
+            LogConfig config,
+            LogSegments segments,
+            RollMarks marks,
+            TxnIndexChecksums checksums) {
+        this.checksums = checksums;
         this.marks = marks;
         this.context = context;
         this.directory = directory;
@@ -207,6 +215,7 @@ final class LocalLog {
             }
             newFiles |= segment.baseOffset() >= from;
         }
+        writeChecksums();
         if (newFiles) {
             PlatformFiles.flushDirectory(directory);
         }
@@ -217,6 +226,13 @@ final class LocalLog {
                         - (offset < logEndOffset.messageOffset()
                                 ? segments.last().size()
                                 : 0));
+    }
+
+    /** Notes the checksums of the transaction indexes for the next start. */
+    void writeChecksums() throws IOException {
+        synchronized (directoryLock) {
+            checksums.write(directory);
+        }
     }
 
     /** The first offset above the segment. */
@@ -307,6 +323,7 @@ final class LocalLog {
         for (LogSegment segment : segments.all()) {
             segment.close();
         }
+        writeChecksums();
     }
 
     void closeHandlers() throws IOException {

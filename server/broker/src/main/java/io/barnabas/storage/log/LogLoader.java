@@ -49,6 +49,7 @@ final class LogLoader {
     private final Checkpoint checkpoint;
     private final String ident;
     private final LogSegments segments = new LogSegments();
+    private final TxnIndexChecksums checksums = new TxnIndexChecksums(segments);
     private final BooleanSupplier cancelled;
     private List<String> names;
     private Set<Long> unindexed;
@@ -163,7 +164,7 @@ final class LogLoader {
     }
 
     private UnifiedLog assemble(long logEndOffset) throws IOException {
-        LocalLog local = new LocalLog(context, directory, config, segments, marks);
+        LocalLog local = new LocalLog(context, directory, config, segments, marks, checksums);
         local.useKey(key);
         local.gaps().load(directory, names);
         long logStartOffset = Math.max(checkpoint.logStartOffset(), local.gaps().firstOffset());
@@ -209,11 +210,16 @@ final class LogLoader {
                     LogSegment.create(directory, checkpoint.logStartOffset(), LocalLog.segmentConfig(config, context)));
         }
         segments.replaceAll(found);
-        for (String name : names) {
-            if (name.endsWith(LogFileNames.TXN_INDEX) && baseOffsets.contains(LogFileNames.offset(name))) {
-                // Otherwise its removal would go unnoticed, and aborted records would be served as committed.
-                segments.floor(LogFileNames.offset(name)).txnIndex().entries();
-            }
+        for (LogSegment segment : checksums.load(directory, names)) {
+            LOG.warn(
+                    "{} {} does not fit its checksum. It is built again",
+                    ident,
+                    segment.txnIndex().file());
+            // Without an offset index, the whole segment is read, also after another crash.
+            segment.offsetIndex().deleteIfExists();
+            segment.txnIndex().deleteIfExists();
+            segment.txnIndex().clear();
+            indexed.remove(segment.baseOffset());
         }
         Set<Long> unindexed = new HashSet<>(baseOffsets);
         unindexed.removeAll(indexed);

@@ -101,6 +101,8 @@ final class LogRecovery {
                     ident,
                     segment.logFile());
             recoverSegment(segment, null);
+            // No later flush reaches below the recovery point.
+            segment.txnIndex().flush();
         }
     }
 

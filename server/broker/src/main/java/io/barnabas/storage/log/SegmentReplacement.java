@@ -138,6 +138,7 @@ public final class SegmentReplacement implements AutoCloseable {
         Path directory = local.directory();
         try {
             PlatformFiles.flushDirectory(directory);
+            local.writeChecksums();
         } catch (IOException e) {
             if (!log.isClosed()) {
                 throw log.failed("Error while flushing " + directory, e);

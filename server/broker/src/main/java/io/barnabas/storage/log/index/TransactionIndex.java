@@ -30,6 +30,29 @@ public final class TransactionIndex {
     private volatile List<AbortedTxn> unwritten = List.of();
 
     private boolean synced = true;
+    private volatile Checksum checksum = Checksum.EMPTY;
+
+    /** A hash of the first entries of an index. It changes with any single field. */
+    public record Checksum(int entries, long hash) {
+        public static final Checksum EMPTY = new Checksum(0, 0);
+
+        private static final long ODD = 0x9e3779b97f4a7c15L;
+
+        private static Checksum of(List<AbortedTxn> all) {
+            Checksum sum = EMPTY;
+            for (AbortedTxn txn : all) {
+                sum = sum.plus(txn);
+            }
+            return sum;
+        }
+
+        private Checksum plus(AbortedTxn txn) {
+            long next = (hash + txn.producerId()) * ODD;
+            next = (next + txn.firstOffset()) * ODD;
+            next = (next + txn.lastOffset()) * ODD;
+            return new Checksum(entries + 1, (next + txn.lastStableOffset()) * ODD);
+        }
+    }
 
     public TransactionIndex(Path file) {
         this.file = file;
@@ -37,6 +60,26 @@ public final class TransactionIndex {
 
     public Path file() {
         return file;
+    }
+
+    /**
+     * Reads an existing index, and returns whether it begins with the expected entries. Afterwards, reads fail if the file is
+     * removed.
+     */
+    public boolean load(Checksum expected) throws IOException {
+        try {
+            List<AbortedTxn> all = allAbortedTxns();
+            checksum = Checksum.of(all);
+            return all.size() >= expected.entries()
+                    && Checksum.of(all.subList(0, expected.entries())).equals(expected);
+        } catch (CorruptIndexException e) {
+            return false;
+        }
+    }
+
+    /** That of all entries, as they were loaded or appended. */
+    public Checksum checksum() {
+        return checksum;
     }
 
     /** Adds an aborted transaction. */
@@ -53,6 +96,7 @@ public final class TransactionIndex {
             unwritten = List.copyOf(waiting);
             synced = false;
         }
+        checksum = checksum.plus(txn);
     }
 
     private void writeAll(List<AbortedTxn> waiting) throws IOException {
@@ -135,17 +179,19 @@ public final class TransactionIndex {
 
     /** Drops the transactions whose marker is at {@code offset} or above. */
     public void truncateTo(long offset) throws IOException {
-        int keep = 0;
+        Checksum kept = Checksum.EMPTY;
         for (AbortedTxn txn : allAbortedTxns()) {
             if (txn.lastOffset() >= offset) {
                 break;
             }
-            keep++;
+            kept = kept.plus(txn);
         }
-        keepFirst(keep);
+        keepFirst(kept);
     }
 
-    private void keepFirst(int keep) throws IOException {
+    private void keepFirst(Checksum kept) throws IOException {
+        int keep = kept.entries();
+        checksum = kept;
         int written = entries();
         unwritten = keep <= written ? List.of() : unwritten.subList(0, keep - written);
         resize(Math.min(keep, written));
@@ -158,16 +204,16 @@ public final class TransactionIndex {
      * @return the offset of the last marker that is kept, -1 if there is none
      */
     public long keepAscending(long baseOffset, long endOffset) throws IOException {
-        int keep = 0;
+        Checksum kept = Checksum.EMPTY;
         long last = -1;
         for (AbortedTxn txn : allAbortedTxns()) {
             if (txn.lastOffset() <= Math.max(last, Math.max(0, baseOffset - 1)) || txn.lastOffset() >= endOffset) {
                 break;
             }
             last = txn.lastOffset();
-            keep++;
+            kept = kept.plus(txn);
         }
-        keepFirst(keep);
+        keepFirst(kept);
         return last;
     }
 
@@ -226,6 +272,7 @@ public final class TransactionIndex {
     /** Forgets all entries, after the file was removed. */
     public synchronized void clear() {
         entries = 0;
+        checksum = Checksum.EMPTY;
         unwritten = List.of();
         synced = true;
     }
