@@ -147,10 +147,23 @@ final class LogCheckpoints {
                 long start = log.logStartOffset();
                 if (start > log.logSegments().get(0).baseOffset()) {
                     starts.put(log.topicPartition(), start);
+                    flushEpochs(log);
                 }
             }
             return starts;
         });
+    }
+
+    /** The next start accepts a log start offset only if the leader epochs begin there too. */
+    private static void flushEpochs(UnifiedLog log) {
+        try {
+            log.leaderEpochCache().flush();
+        } catch (IOException e) {
+            LOG.warn(
+                    "{}",
+                    log.failed("Error while flushing the leader epochs of " + log.topicPartition(), e)
+                            .getMessage());
+        }
     }
 
     void writeHighWatermarks(Supplier<Collection<UnifiedLog>> logs) throws IOException {

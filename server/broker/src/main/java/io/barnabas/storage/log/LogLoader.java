@@ -9,6 +9,7 @@ import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
+import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -46,11 +47,11 @@ final class LogLoader {
     private final LogContext context;
     private final Path directory;
     private final LogConfig config;
-    private final Checkpoint checkpoint;
     private final String ident;
     private final LogSegments segments = new LogSegments();
     private final TxnIndexChecksums checksums = new TxnIndexChecksums(segments);
     private final BooleanSupplier cancelled;
+    private Checkpoint checkpoint;
     private List<String> names;
     private Set<Long> unindexed;
     private LeaderEpochFileCache epochs;
@@ -101,6 +102,7 @@ final class LogLoader {
     void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
         epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
+        confirmLogStart();
         topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
         LogKeys keys = context.logDir().keys();
@@ -112,6 +114,21 @@ final class LogLoader {
         marks = new RollMarks(names);
         recovery = new LogRecovery(context, checkpoint, segments, marks, epochs, producers, cancelled);
         recovery.begin();
+    }
+
+    /** The checkpoint has no checksum, and its log start deletes records. The leader epochs were cut there before it was written. */
+    private void confirmLogStart() {
+        List<EpochEntry> known = epochs.epochEntries();
+        long start = known.isEmpty() ? Long.MAX_VALUE : known.get(0).startOffset();
+        if (start < checkpoint.logStartOffset()) {
+            LOG.warn(
+                    "{} The checkpoint has the log start offset {}, but the leader epochs begin at {}. Keeping the records between",
+                    ident,
+                    checkpoint.logStartOffset(),
+                    start);
+            checkpoint = new Checkpoint(
+                    checkpoint.recoveryPoint(), start, checkpoint.highWatermark(), checkpoint.hadCleanShutdown());
+        }
     }
 
     /** Bytes that {@link #finish} is going to read of the segments. */
@@ -148,6 +165,8 @@ final class LogLoader {
             startAnew(logStartOffset);
             logEndOffset = logStartOffset;
         }
+        // Epochs that were read from the batches would contradict the checkpoint at the next start.
+        epochs.truncateFromStart(checkpoint.logStartOffset());
         epochs.onLoaded(logStartOffset, logEndOffset);
         producers
                 .snapshots()

@@ -3,6 +3,8 @@ package io.barnabas.storage.log;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,7 +74,21 @@ final class LogRetention {
         long now = local.context().time().milliseconds();
         String reason =
                 "log retention time " + retentionMs + "ms breach based on the largest record timestamp in the segment";
-        return delete(segment -> now - segment.largestTimestamp() > retentionMs, reason);
+        return delete(
+                segment -> now - segment.largestTimestamp() > retentionMs && now - lastTimestamp(segment) > retentionMs,
+                reason);
+    }
+
+    /** The time stamp of the last batch, because the time index has no checksum. -1 if there is none, or it cannot be read. */
+    private long lastTimestamp(LogSegment segment) {
+        try {
+            RecordBatch last = local.segments().lastBatchBelow(local.endOf(segment));
+            return last == null || last.count() == 0 ? -1 : last.maxTimestamp();
+        } catch (IOException | CorruptRecordException e) {
+            // Retention has to pass damage, and to free space and file descriptors.
+            LOG.debug("{} Could not read the last batch of {}", local.logIdent(), segment, e);
+            return -1;
+        }
     }
 
     private int deleteBySize(long retentionBytes) throws IOException {
