@@ -223,6 +223,7 @@ final class LogLoader {
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);
         }
+        markGaps(indexed, baseOffsets);
         deleteOrphans(names, baseOffsets);
         if (found.isEmpty()) {
             found.add(
@@ -276,6 +277,17 @@ final class LogLoader {
                 .map(LogFileNames::offset)
                 .filter(offset -> offset >= 0)
                 .toList();
+    }
+
+    /** An index between flushed segments shows that its own segment was removed while the broker was down. */
+    private void markGaps(Set<Long> indexed, TreeSet<Long> baseOffsets) throws IOException {
+        for (long offset : indexed) {
+            Long next = baseOffsets.ceiling(offset);
+            if (next != null && next > offset && offset > baseOffsets.first() && next <= checkpoint.recoveryPoint()) {
+                Files.write(LogFileNames.file(directory, offset, LogFileNames.MISSING), new byte[0]);
+                names = LogFileNames.list(directory);
+            }
+        }
     }
 
     private void deleteOrphans(List<String> names, Set<Long> baseOffsets) throws IOException {

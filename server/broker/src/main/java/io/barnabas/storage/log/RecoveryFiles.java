@@ -8,6 +8,7 @@ import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -57,6 +58,15 @@ final class RecoveryFiles {
             if (name.endsWith(LogFileNames.LOG) || name.endsWith(LogFileNames.LOG + LogFileNames.SWAP)) {
                 // Throws before anything is changed if the key does not fit.
                 keys.of(directory.resolve(name));
+            }
+        }
+        for (String name : names) {
+            long offset = offsetOf(name);
+            if (offset >= 0
+                    && name.endsWith(LogFileNames.LOG + LogFileNames.DELETED)
+                    && Files.notExists(LogFileNames.file(directory, offset, LogFileNames.LOG))) {
+                // First, because an index alone counts as a sign of a missing segment.
+                PlatformFiles.deleteIfExists(LogFileNames.file(directory, offset, LogFileNames.INDEX));
             }
         }
         long minCleaned = names.stream()
