@@ -75,19 +75,21 @@ final class LogRetention {
         String reason =
                 "log retention time " + retentionMs + "ms breach based on the largest record timestamp in the segment";
         return delete(
-                segment -> now - segment.largestTimestamp() > retentionMs && now - lastTimestamp(segment) > retentionMs,
+                segment ->
+                        now - segment.largestTimestamp() > retentionMs && !hasRecordSince(segment, now - retentionMs),
                 reason);
     }
 
-    /** The time stamp of the last batch, because the time index has no checksum. -1 if there is none, or it cannot be read. */
-    private long lastTimestamp(LogSegment segment) {
+    /** Asks the last batch, because the time index has no checksum. A file that is old enough itself is not opened. */
+    private boolean hasRecordSince(LogSegment segment, long timestamp) {
         try {
-            RecordBatch last = local.segments().lastBatchBelow(local.endOf(segment));
-            return last == null || last.count() == 0 ? -1 : last.maxTimestamp();
+            RecordBatch last =
+                    segment.lastModified() < timestamp ? null : local.segments().lastBatchBelow(local.endOf(segment));
+            return last != null && last.count() > 0 && last.maxTimestamp() >= Math.max(0, timestamp);
         } catch (IOException | CorruptRecordException e) {
             // Retention has to pass damage, and to free space and file descriptors.
             LOG.debug("{} Could not read the last batch of {}", local.logIdent(), segment, e);
-            return -1;
+            return false;
         }
     }
 
