@@ -257,7 +257,7 @@ public final class LogSegment {
         long timestamp = maxTimestampSoFar().timestamp();
         if (timestamp < 0) {
             FileBatchCursor cursor = batches(0);
-            while (cursor.next()) {
+            while (BatchSearch.tryNext(cursor)) {
                 timestamp = Math.max(timestamp, cursor.header().maxTimestamp());
             }
         }
@@ -505,7 +505,9 @@ public final class LogSegment {
     public long firstBatchTimestamp() throws IOException {
         if (rollingBasedTimestamp == -2L) {
             FileBatchCursor cursor = batches(0);
-            rollingBasedTimestamp = cursor.next() ? cursor.header().maxTimestamp() : -1L;
+            // Damage must not stop appends.
+            rollingBasedTimestamp =
+                    BatchSearch.tryNext(cursor) ? cursor.header().maxTimestamp() : -1L;
         }
         return rollingBasedTimestamp;
     }

@@ -42,7 +42,9 @@ public final class SegmentScan {
         }
         while (true) {
             RecordBatch batch = reader.readValid(validBytes);
-            if (batch == null || !segment.search().follows(batch, nextOffset)) {
+            if (batch == null
+                    || !segment.search().follows(batch, nextOffset)
+                    || isTooHigh(batch, validBytes, nextOffset)) {
                 break;
             }
             int entries = segment.offsetIndex().entries();
@@ -66,6 +68,15 @@ public final class SegmentScan {
         segment.offsetIndex().maybeTrimToValidSize();
         segment.timeIndex().maybeTrimToValidSize();
         return truncated;
+    }
+
+    /** Whether the batch after it shows that a gap before it is damage of its offset. The log must not end at such an offset. */
+    private boolean isTooHigh(RecordBatch batch, int position, long nextOffset) throws IOException {
+        if (batch.headerOffset() == nextOffset || batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
+            return false;
+        }
+        FileBatchCursor after = segment.batches(position + batch.sizeInBytes());
+        return BatchSearch.tryNext(after) && after.header().headerOffset() == nextOffset + batch.lastOffsetDelta() + 1;
     }
 
     /**
