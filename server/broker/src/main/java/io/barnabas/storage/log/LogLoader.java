@@ -120,7 +120,9 @@ final class LogLoader {
     private void confirmLogStart() {
         List<EpochEntry> known = epochs.epochEntries();
         long start = known.isEmpty() ? Long.MAX_VALUE : known.get(0).startOffset();
-        if (start < checkpoint.logStartOffset()) {
+        // Earlier versions kept the older epochs if one began exactly at the log start.
+        if (start < checkpoint.logStartOffset()
+                && known.stream().noneMatch(entry -> entry.startOffset() == checkpoint.logStartOffset())) {
             LOG.warn(
                     "{} The checkpoint has the log start offset {}, but the leader epochs begin at {}. Keeping the records between",
                     ident,

@@ -140,6 +140,7 @@ public final class LeaderEpochFileCache {
     }
 
     private static boolean raiseStart(List<EpochEntry> entries, long startOffset) {
+        boolean changes = !entries.isEmpty() && entries.get(0).startOffset() < startOffset;
         EpochEntry covering = null;
         while (!entries.isEmpty() && entries.get(0).startOffset() <= startOffset) {
             covering = entries.remove(0);
@@ -147,7 +148,7 @@ public final class LeaderEpochFileCache {
         if (covering != null) {
             entries.add(0, new EpochEntry(covering.epoch(), startOffset));
         }
-        return covering != null && covering.startOffset() < startOffset;
+        return changes;
     }
 
     /**

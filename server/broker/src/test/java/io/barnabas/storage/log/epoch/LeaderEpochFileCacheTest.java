@@ -84,6 +84,19 @@ class LeaderEpochFileCacheTest {
     }
 
     @Test
+    void shouldDropOlderEpochsWhenTheLogStartsWithAnEpoch() throws IOException {
+        // Given
+        cache.assign(1, 0L);
+        cache.assign(2, 10L);
+
+        // When
+        cache.truncateFromStart(10L);
+
+        // Then
+        assertEquals(List.of(new EpochEntry(2, 10L)), open().epochEntries());
+    }
+
+    @Test
     void shouldWriteAnEpochLaterThatFoundNoRoomDuringTheRecovery() throws IOException {
         // Given
         AtomicBoolean full = new AtomicBoolean(true);
