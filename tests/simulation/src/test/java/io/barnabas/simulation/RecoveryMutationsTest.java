@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 /** Misleads the recovery of logs on purpose and checks that the simulation detects it. */
 class RecoveryMutationsTest {
-    private static Hooks withoutFiles(String suffix) {
+    private static Hooks withoutFiles(String... suffixes) {
         return new Hooks() {
             @Override
             public void beforeRecovery(Path logDirectory) throws IOException {
                 try (Stream<Path> files = Files.walk(logDirectory)) {
                     for (Path file : files.toList()) {
-                        if (file.toString().endsWith(suffix)) {
+                        if (Stream.of(suffixes).anyMatch(file.toString()::endsWith)) {
                             Files.delete(file);
                         }
                     }
@@ -26,13 +26,13 @@ class RecoveryMutationsTest {
 
     @Test
     void shouldNoticeAHoleInALog() {
-        // Every tenth segment, so rarely the last one.
-        Mutations.expect("CommittedNeverChanges", withoutFiles("1.log"));
+        // Every tenth segment, so rarely the last one. Its index would show the loss.
+        Mutations.expect("CommittedNeverChanges", withoutFiles("1.log", "1.index"));
     }
 
     @Test
     void shouldNoticeAbortedTransactionsThatARestartForgets() {
-        Mutations.expect("RecoveryIsExact", withoutFiles(".txnindex"));
+        Mutations.expect("RecoveryIsExact", withoutFiles(".txnindex", "txnindex-checkpoint"));
     }
 
     @Test

@@ -212,7 +212,8 @@ class DamagedFilesTest {
         UnifiedLog log = logs.manager.getOrCreateLog(TP, Optional.of(new Uuid(1, 2)));
         committed.clear();
         Map<Character, Integer> sequences = new HashMap<>();
-        for (char each : BATCHES.toCharArray()) {
+        for (int i = 0; i < BATCHES.length(); i++) {
+            char each = BATCHES.charAt(i);
             long offset = log.logEndOffset();
             if (offset >= LOG_START && (each == '.' || each == 'c')) {
                 committed.add(offset);
@@ -316,7 +317,7 @@ class DamagedFilesTest {
     /** Recovery may end the log at a damaged segment, but only if that is the last one or unflushed. */
     private static void assertKeepsSegments(Map<String, String> before, Map<String, String> after, Damage damage) {
         long damaged = damage.isInSegment() ? LogFileNames.offset(damage.file().substring(FOLDER.length())) : -1;
-        long end = damaged >= BATCHES.indexOf(' ') / 6 * 6 ? damaged : Long.MAX_VALUE;
+        long end = damaged >= BATCHES.indexOf(' ') / 6 * 6L ? damaged : Long.MAX_VALUE;
         before.forEach((name, content) -> {
             if (name.endsWith(LogFileNames.LOG) && LogFileNames.offset(name) < end) {
                 assertTrue(content.equals(after.get(name)), name + " has changed");
