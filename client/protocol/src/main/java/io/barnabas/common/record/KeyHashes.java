@@ -5,7 +5,7 @@ import java.security.GeneralSecurityException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -62,17 +62,36 @@ public final class KeyHashes {
         return hashes.length / HASH_BYTES;
     }
 
-    /** Tells whether the remaining bytes of a buffer are one of the keys, and leaves the buffer as it is. For one thread. */
-    public Predicate<ByteBuffer> newMatcher() {
-        Set<ByteBuffer> known = new HashSet<>();
-        for (int at = 0; at < hashes.length; at += HASH_BYTES) {
-            known.add(ByteBuffer.wrap(hashes, at, HASH_BYTES));
+    public Matcher newMatcher() {
+        return new Matcher(mac(secret), hashes);
+    }
+
+    /** Gets a key in parts, and tells whether it is one of the keys. For one thread. */
+    public static final class Matcher implements Consumer<ByteBuffer> {
+        private final Set<ByteBuffer> known = new HashSet<>();
+        private final Mac mac;
+
+        private Matcher(Mac mac, byte[] hashes) {
+            this.mac = mac;
+            for (int at = 0; at < hashes.length; at += HASH_BYTES) {
+                known.add(ByteBuffer.wrap(hashes, at, HASH_BYTES));
+            }
         }
-        Mac mac = mac(secret);
-        return key -> {
-            mac.update(key.duplicate());
+
+        @Override
+        public void accept(ByteBuffer part) {
+            mac.update(part);
+        }
+
+        /** Ends the key. */
+        public boolean matches() {
             return known.contains(ByteBuffer.wrap(mac.doFinal(), 0, HASH_BYTES));
-        };
+        }
+
+        /** Forgets the parts of an incomplete key. */
+        public void reset() {
+            mac.reset();
+        }
     }
 
     private static Mac mac(byte[] secret) {

@@ -1,10 +1,14 @@
 package io.barnabas.common.record;
 
+import io.barnabas.common.record.compression.BufferSupplier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * Writes one batch of magic 2. Set the header's fields, append records, then call {@link #build}. The memory is one
@@ -136,6 +140,47 @@ public final class RecordBatchBuilder {
         return appendWithOffset(record.offset(), record.timestamp(), record.key(), record.value(), record.headers());
     }
 
+    /**
+     * Appends records of another batch of magic 2 at their own offsets. It copies them as a stream, so they may unpack to any size.
+     *
+     * @param source whose records are known to parse
+     * @param kept the indexes of the records
+     * @throws InvalidRecordException if the copy outgrows its source by more than the {@link RecordLimits}, because the producer has
+     *     compressed far better
+     */
+    public RecordBatchBuilder appendFrom(RecordBatch source, BitSet kept, BufferSupplier buffers) {
+        boolean isAppendTime = source.timestampType() == TimestampType.LOG_APPEND_TIME;
+        Consumer<ByteBuffer> copy = part -> {
+            target().write(part);
+            flushIfScratch();
+            RecordLimits.throwIfTooLarge((long) out.size() - source.sizeInBytes());
+        };
+        try (StreamRecordCursor cursor = new StreamRecordCursor(source, buffers, null, null)) {
+            IntFunction<Consumer<ByteBuffer>> keep = fieldsSize -> {
+                long timestamp =
+                        isAppendTime ? source.maxTimestamp() : source.baseTimestamp() + cursor.timestampDelta();
+                beginCopy(source.baseOffset() + cursor.offsetDelta(), timestamp, fieldsSize);
+                return copy;
+            };
+            for (int index = 0; index < kept.length(); index++) {
+                cursor.transferNext(kept.get(index) ? keep : fieldsSize -> part -> {});
+            }
+        }
+        return this;
+    }
+
+    private void beginCopy(long offset, long timestamp, int fieldsSize) {
+        int offsetDelta = startRecord(offset, timestamp);
+        long timestampDelta = timestamp - baseTimestamp;
+        long bodySize = 1L + Varints.sizeOf(timestampDelta) + Varints.sizeOf(offsetDelta) + fieldsSize;
+        if (bodySize > Integer.MAX_VALUE) {
+            throw new InvalidRecordException("The record at offset " + offset + " would have " + bodySize + " bytes");
+        }
+        writePrefix(target(), (int) bodySize, timestampDelta, offsetDelta);
+        flushIfScratch();
+        written(offset, timestamp);
+    }
+
     /** Appends a record of a control batch at the next offset. */
     public RecordBatchBuilder appendControlRecord(long timestamp, ControlRecordType type, ByteBuffer value) {
         if (!control) {
@@ -222,11 +267,15 @@ public final class RecordBatchBuilder {
             ByteArrayOutput target, int offsetDelta, long timestamp, int keySize, int valueSize, Header[] headers) {
         long timestampDelta = timestamp - baseTimestamp;
         int bodySize = RecordSizes.bodySize(offsetDelta, timestampDelta, keySize, valueSize, headers);
+        writePrefix(target, bodySize, timestampDelta, offsetDelta);
+        return bodySize;
+    }
+
+    private static void writePrefix(ByteArrayOutput target, int bodySize, long timestampDelta, int offsetDelta) {
         Varints.write(bodySize, target);
         target.write(0);
         Varints.write(timestampDelta, target);
         Varints.write(offsetDelta, target);
-        return bodySize;
     }
 
     /** Writes everything after key and value. */
@@ -236,9 +285,7 @@ public final class RecordBatchBuilder {
             writeField(header.key().getBytes(StandardCharsets.UTF_8), target);
             writeField(header.value(), target);
         }
-        if (target == scratch) {
-            flushScratch();
-        }
+        flushIfScratch();
         uncompressedBytes += bodySize + Varints.sizeOf(bodySize);
     }
 
@@ -275,7 +322,10 @@ public final class RecordBatchBuilder {
         }
     }
 
-    private void flushScratch() {
+    private void flushIfScratch() {
+        if (records == out) {
+            return;
+        }
         try {
             records.write(scratch.array(), 0, scratch.size());
         } catch (IOException e) {
@@ -292,7 +342,7 @@ public final class RecordBatchBuilder {
         return count == 0;
     }
 
-    /** Size in bytes the batch would have without compression, up to now. */
+    /** Size in bytes the batch would have without compression, up to now. {@link #appendFrom} does not count. */
     public int uncompressedSizeInBytes() {
         return uncompressedBytes;
     }

@@ -5,7 +5,7 @@ package io.barnabas.common.record;
  * batch of 1 MB can unpack to gigabytes, and a header of two bytes becomes objects of about 80.
  */
 public final class RecordLimits {
-    /** A reader such as the log cleaner has several copies of a record at a time. */
+    /** A reader such as the down-converter has several copies of a record at a time. */
     private static final int HEAP_SHARES = 16;
 
     static final int MAX_BYTES_IN_BROKER =

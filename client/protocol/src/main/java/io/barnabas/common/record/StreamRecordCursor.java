@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,9 @@ final class StreamRecordCursor extends RecordCursor {
     private int limit;
     /** Uncompressed bytes that have left the window. */
     private long dropped;
+
+    /** Gets the parts of each key. Null for none. */
+    private Consumer<ByteBuffer> keyParts;
 
     StreamRecordCursor(RecordBatch batch, BufferSupplier buffers, OutputStream copy, StartListener listener) {
         super(batch.count());
@@ -92,7 +97,12 @@ final class StreamRecordCursor extends RecordCursor {
         timestampDelta = readVarlong();
         offsetDelta = readVarint();
         keySize = readVarint();
-        ByteBuffer key = passField(keySize, end, 0);
+        ByteBuffer key = null;
+        if (keyParts == null) {
+            key = passField(keySize, end, 0);
+        } else {
+            transfer(keySize, end, keyParts);
+        }
         valueSize = readVarint();
         ByteBuffer value = passField(valueSize, end, 1);
         if (listener != null) {
@@ -103,6 +113,39 @@ final class StreamRecordCursor extends RecordCursor {
             throw invalidStructure("record " + passed + " ends " + (end - consumed()) + " bytes before its size says");
         }
         recordSize = (int) Math.min(end - start, Integer.MAX_VALUE);
+    }
+
+    /** From now on, {@link #next} passes each key in parts that are valid only during the call. Not with a listener. */
+    void sendKeysTo(Consumer<ByteBuffer> parts) {
+        keyParts = parts;
+    }
+
+    /**
+     * Moves to the next record, which {@link #next} of another cursor has checked, and passes it on unparsed.
+     *
+     * @param target is called when the deltas are known, with the size of key, value and headers. Its result gets their bytes
+     */
+    void transferNext(IntFunction<Consumer<ByteBuffer>> target) {
+        int size = readVarint();
+        long end = consumed() + size;
+        readByte();
+        timestampDelta = readVarlong();
+        offsetDelta = readVarint();
+        int fieldsSize = (int) (end - consumed());
+        transfer(fieldsSize, end, target.apply(fieldsSize));
+        passed++;
+    }
+
+    private void transfer(int size, long end, Consumer<ByteBuffer> parts) {
+        for (int left = size; left > 0; ) {
+            if (!hasMore()) {
+                throw prematureEnd();
+            }
+            int length = Math.min(left, limit - position);
+            parts.accept(ByteBuffer.wrap(window, position, length));
+            skip(length, end);
+            left -= length;
+        }
     }
 
     /** Passes a field. Returns how it begins, or null if it is missing or there is no listener. */

@@ -1,11 +1,11 @@
 package io.barnabas.storage.compaction;
 
 import io.barnabas.common.record.EmptiedBatch;
-import io.barnabas.common.record.Record;
+import io.barnabas.common.record.KeyStream;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
+import java.nio.ByteBuffer;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,6 +35,7 @@ public final class BatchCleaner {
     private final CleanerStats stats;
     private final BufferSupplier buffers;
     private final BitSet kept = new BitSet();
+    private final MapKey keys = new MapKey();
 
     /**
      * @param map built from the log's dirty part
@@ -113,28 +114,28 @@ public final class BatchCleaner {
     private Decision decide(RecordBatch batch) {
         Decision decision = new Decision();
         kept.clear();
-        Iterator<Record> records = batch.iterator(buffers);
-        while (records.hasNext()) {
-            Record record = records.next();
-            if (batch.isControlBatch() || stays(batch, record)) {
+        KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
+            ByteBuffer key = keys.take();
+            if (batch.isControlBatch() || stays(batch, offset, hasKey ? key : null, hasValue)) {
                 kept.set(decision.records);
                 decision.keptRecords++;
-                decision.tombstones |= !record.hasValue();
+                decision.tombstones |= !hasValue;
             }
             decision.records++;
-        }
+            return true;
+        });
         return decision;
     }
 
-    private boolean stays(RecordBatch batch, Record record) {
-        if (record.offset() > map.latestOffset()) {
+    private boolean stays(RecordBatch batch, long offset, @Nullable ByteBuffer key, boolean hasValue) {
+        if (offset > map.latestOffset()) {
             return true;
         }
-        if (!record.hasKey()) {
+        if (key == null) {
             stats.invalidMessage();
             return false;
         }
-        return record.offset() >= map.get(record.key()) && (record.hasValue() || tombstonesStay(batch));
+        return offset >= map.get(key) && (hasValue || tombstonesStay(batch));
     }
 
     private boolean tombstonesStay(RecordBatch batch) {

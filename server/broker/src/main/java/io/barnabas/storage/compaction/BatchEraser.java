@@ -1,14 +1,12 @@
 package io.barnabas.storage.compaction;
 
 import io.barnabas.common.record.EmptiedBatch;
-import io.barnabas.common.record.Record;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.common.record.KeyStream;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
-import java.nio.ByteBuffer;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,18 +14,19 @@ import org.jspecify.annotations.Nullable;
  * without a key, and every batch, if necessary empty. So epochs, sequence numbers and open transactions survive. Not thread-safe.
  */
 public final class BatchEraser {
-    private final Predicate<ByteBuffer> keys;
+    private final KeyHashes.Matcher keys;
     private final long endOffset;
     private final long logEndOffset;
     private final BufferSupplier buffers;
     private final BitSet kept = new BitSet();
+    private int index;
     private long matches;
     private long firstMatch = -1;
     private long lastMatch = -1;
     private boolean movesEnd;
 
     /** @param endOffset records from here on stay */
-    public BatchEraser(Predicate<ByteBuffer> keys, long endOffset, long logEndOffset, BufferSupplier buffers) {
+    public BatchEraser(KeyHashes.Matcher keys, long endOffset, long logEndOffset, BufferSupplier buffers) {
         this.keys = keys;
         this.endOffset = endOffset;
         this.logEndOffset = logEndOffset;
@@ -41,21 +40,23 @@ public final class BatchEraser {
             return false;
         }
         long before = matches;
-        Iterator<Record> records = batch.iterator(buffers);
-        for (int index = 0; records.hasNext(); index++) {
-            Record record = records.next();
-            if (record.offset() >= endOffset || !record.hasKey() || !keys.test(record.key())) {
+        index = 0;
+        keys.reset();
+        KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
+            if (!hasKey || !keys.matches() || offset >= endOffset) {
                 kept.set(index);
-            } else if (batch.magic() < RecordBatch.MAGIC_VALUE_V2 && record.offset() == logEndOffset - 1) {
+            } else if (batch.magic() < RecordBatch.MAGIC_VALUE_V2 && offset == logEndOffset - 1) {
                 // Such a batch cannot be empty, so followers and consumers would never reach the end of the log.
                 movesEnd = true;
                 kept.set(index);
             } else {
                 matches++;
-                firstMatch = firstMatch < 0 ? record.offset() : firstMatch;
-                lastMatch = record.offset();
+                firstMatch = firstMatch < 0 ? offset : firstMatch;
+                lastMatch = offset;
             }
-        }
+            index++;
+            return true;
+        });
         return matches > before;
     }
 

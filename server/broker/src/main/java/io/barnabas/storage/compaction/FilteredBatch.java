@@ -5,13 +5,11 @@ import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.common.record.RecordLimits;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 
 /** Writes a batch again with some of its records, in its format. Its offsets, sequence numbers and epochs stay. */
 final class FilteredBatch {
@@ -25,7 +23,13 @@ final class FilteredBatch {
         if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
             LegacyBatchBuilder builder = new LegacyBatchBuilder(
                     batch.magic(), Compression.of(batch.compressionType()), batch.timestampType());
-            forEachKept(batch, kept, buffers, builder::append);
+            Iterator<Record> records = batch.iterator(buffers);
+            for (int index = 0; records.hasNext(); index++) {
+                Record record = records.next();
+                if (kept.get(index)) {
+                    builder.append(record);
+                }
+            }
             return builder.build().firstBatch();
         }
         RecordBatchBuilder builder = new RecordBatchBuilder(
@@ -43,21 +47,9 @@ final class FilteredBatch {
         } else if (batch.hasDeleteHorizonMs()) {
             builder.deleteHorizonMs(batch.baseTimestamp());
         }
-        forEachKept(batch, kept, buffers, record -> {
-            builder.append(record);
-            // The producer may have compressed far better than we do. Keeping its batch could bring a deleted key back.
-            RecordLimits.throwIfTooLarge((long) builder.writtenSizeInBytes() - batch.sizeInBytes());
-        });
-        return builder.lastOffset(batch.lastOffset()).build().firstBatch();
-    }
-
-    private static void forEachKept(RecordBatch batch, BitSet kept, BufferSupplier buffers, Consumer<Record> action) {
-        Iterator<Record> records = batch.iterator(buffers);
-        for (int index = 0; records.hasNext(); index++) {
-            Record record = records.next();
-            if (kept.get(index)) {
-                action.accept(record);
-            }
-        }
+        return builder.appendFrom(batch, kept, buffers)
+                .lastOffset(batch.lastOffset())
+                .build()
+                .firstBatch();
     }
 }

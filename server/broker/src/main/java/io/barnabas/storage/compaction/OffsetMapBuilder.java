@@ -1,9 +1,9 @@
 package io.barnabas.storage.compaction;
 
-import io.barnabas.common.record.Record;
+import io.barnabas.common.record.KeyStream;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
-import java.util.Iterator;
+import java.nio.ByteBuffer;
 
 /**
  * Records the newest offset of every key in the dirty part of a log, batch by batch. It ignores aborted data and
@@ -15,6 +15,7 @@ public final class OffsetMapBuilder {
     private final CleanedTransactions transactions;
     private final CleanerStats stats;
     private final BufferSupplier buffers;
+    private final MapKey keys = new MapKey();
 
     /**
      * @param map empty
@@ -55,13 +56,9 @@ public final class OffsetMapBuilder {
     }
 
     private boolean addKeys(RecordBatch batch) {
-        Iterator<Record> records = batch.iterator(buffers);
-        while (records.hasNext()) {
-            Record record = records.next();
-            if (record.hasKey() && record.offset() >= startOffset && !map.put(record.key(), record.offset())) {
-                return false;
-            }
-        }
-        return true;
+        return KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
+            ByteBuffer key = keys.take();
+            return !hasKey || offset < startOffset || map.put(key, offset);
+        });
     }
 }
