@@ -10,8 +10,6 @@ import io.barnabas.common.message.PreviewErasureRequestData;
 import io.barnabas.common.message.PreviewErasureResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.ErasureStore.Progress;
@@ -70,7 +68,7 @@ public final class ErasureRequests {
                     .setMovesEnd(part.found().movesEnd())
                     .setReadBytes(part.readBytes())
                     .setNextOffset(part.nextOffset());
-        } catch (IOException | CorruptRecordException | InvalidRecordException e) {
+        } catch (IOException e) {
             // Also if the log was truncated meanwhile. The error is retriable.
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log of " + partition + " cannot be read: " + e);
         }

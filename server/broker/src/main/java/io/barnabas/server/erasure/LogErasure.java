@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
@@ -33,6 +34,7 @@ final class LogErasure {
      * @param highWatermark before the log was read. Records above it may have been replaced or added since
      * @param logEnd at the same time
      * @param blockedAtEnd the log end offset if the last record had to stay; else -1
+     * @param left records that could not be rewritten; null if there are none
      */
     private record Proof(
             UnifiedLog log,
@@ -41,7 +43,14 @@ final class LogErasure {
             long logEnd,
             long readBytes,
             long signedMs,
-            long blockedAtEnd) {}
+            long blockedAtEnd,
+            BatchEraser.@Nullable Left left) {
+        /** Whether the reason for an incomplete erasure has gone. */
+        boolean isUnblocked() {
+            return (blockedAtEnd >= 0 && blockedAtEnd != log.logEndOffset())
+                    || (left != null && left.offset() < log.logSegments().get(0).baseOffset());
+        }
+    }
 
     /** @param removedBefore by earlier runs of this broker */
     LogErasure(long removedBefore) {
@@ -70,9 +79,13 @@ final class LogErasure {
                     logEnd,
                     erased.readBytes(),
                     time.milliseconds(),
-                    erased.movesEnd() ? logEnd : -1);
+                    erased.movesEnd() ? logEnd : -1,
+                    erased.left());
             problem = "";
             LOG.info("Erasure {} has removed {} records from {}", id, removed.get(), log.directory());
+            if (erased.left() != null) {
+                LOG.warn("Erasure {} gets no receipt for {}. {}", id, log.directory(), erased.left().sentence());
+            }
         } catch (ReplacementAbortedException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -94,14 +107,14 @@ final class LogErasure {
      */
     boolean isDue(UnifiedLog log, long endOffset, long committed, Time time) {
         Proof held = proofOf(log, endOffset, committed);
-        return (held == null || (held.blockedAtEnd() >= 0 && held.blockedAtEnd() != log.logEndOffset()))
+        return (held == null || held.isUnblocked())
                 && log.highWatermark() >= committed
                 && (problem.isEmpty() || time.nanoseconds() - failedNs >= RETRY_NS);
     }
 
     boolean isProven(UnifiedLog log, long endOffset, long committed) {
         Proof held = proofOf(log, endOffset, committed);
-        return held != null && held.blockedAtEnd() < 0;
+        return held != null && held.blockedAtEnd() < 0 && held.left() == null;
     }
 
     private @Nullable Proof proofOf(UnifiedLog log, long endOffset, long committed) {
@@ -121,6 +134,10 @@ final class LogErasure {
         // A deposed leader may have older records of the keys above the end offset, until it truncates them.
         if (held == null || log.highWatermark() < held.logEnd()) {
             return unsigned(problem);
+        }
+        BatchEraser.Left left = held.left();
+        if (left != null) {
+            return unsigned(left.sentence());
         }
         return held.blockedAtEnd() < 0
                 ? new Receipt(held.signedMs(), removed.get(), held.readBytes(), "")

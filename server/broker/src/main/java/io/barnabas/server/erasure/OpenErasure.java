@@ -8,6 +8,7 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.UnifiedLog;
@@ -179,8 +180,7 @@ final class OpenErasure {
     private void sweep(View now, long stage) {
         try {
             for (String topic : now.progress().erasure().topicNames()) {
-                logs.upkeep().sweep(topic, stray -> rewrites.rewriter()
-                        .erase(stray, keys, Long.MAX_VALUE, () -> ended, count -> {}));
+                logs.upkeep().sweep(topic, this::eraseStray);
             }
             sweptFor = stage;
         } catch (IOException | RuntimeException e) {
@@ -190,6 +190,15 @@ final class OpenErasure {
                     e.toString());
             sweepProblem = "A directory that is no replica in use cannot be cleared: " + e;
             nextSweepNs = rewrites.time().nanoseconds() + SWEEP_RETRY_NS;
+        }
+    }
+
+    private void eraseStray(UnifiedLog stray) throws IOException {
+        BatchEraser.Left left = rewrites.rewriter()
+                .erase(stray, keys, Long.MAX_VALUE, () -> ended, count -> {})
+                .left();
+        if (left != null) {
+            throw new IOException(stray.directory() + ": " + left.sentence());
         }
     }
 

@@ -1,6 +1,8 @@
 package io.barnabas.storage.compaction;
 
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.EmptiedBatch;
+import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.KeyStream;
 import io.barnabas.common.record.RecordBatch;
@@ -24,6 +26,14 @@ public final class BatchEraser {
     private long firstMatch = -1;
     private long lastMatch = -1;
     private boolean movesEnd;
+    private @Nullable Left left;
+
+    /** Records that may still have one of the keys. */
+    public record Left(long offset, String reason) {
+        public String sentence() {
+            return "The records at offset " + offset + " cannot be rewritten: " + reason + ".";
+        }
+    }
 
     /** @param endOffset records from here on stay */
     public BatchEraser(KeyHashes.Matcher keys, long endOffset, long logEndOffset, BufferSupplier buffers) {
@@ -33,13 +43,23 @@ public final class BatchEraser {
         this.buffers = buffers;
     }
 
-    /** Counts the records that have to go, and returns whether the batch has one. */
+    /** Counts the records that have to go, and returns whether the batch has one. An unreadable batch has none, and is {@link #left}. */
     public boolean inspect(RecordBatch batch) {
-        kept.clear();
-        if (batch.isControlBatch()) {
-            return false;
-        }
         long before = matches;
+        try {
+            batch.ensureValid();
+            if (!batch.isControlBatch()) {
+                findKeys(batch);
+            }
+        } catch (CorruptRecordException | InvalidRecordException e) {
+            matches = before;
+            leave(batch.headerOffset(), e);
+        }
+        return matches > before;
+    }
+
+    private void findKeys(RecordBatch batch) {
+        kept.clear();
         index = 0;
         keys.reset();
         KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
@@ -57,18 +77,36 @@ public final class BatchEraser {
             index++;
             return true;
         });
-        return matches > before;
     }
 
-    /** The batch without these records. Null only for a batch of the old formats that has no others. */
+    /** The batch without these records, or as it is if it is {@link #left}. Null only for a batch of the old formats that has no others. */
     public @Nullable RecordBatch erase(RecordBatch batch) {
+        long before = matches;
         if (!inspect(batch)) {
             return batch;
         }
-        if (!kept.isEmpty()) {
-            return FilteredBatch.of(batch, kept, OptionalLong.empty(), buffers);
+        if (kept.isEmpty()) {
+            return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? EmptiedBatch.of(batch) : null;
         }
-        return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? EmptiedBatch.of(batch) : null;
+        try {
+            return FilteredBatch.of(batch, kept, OptionalLong.empty(), buffers);
+        } catch (InvalidRecordException e) {
+            matches = before;
+            leave(batch.headerOffset(), e);
+            return batch;
+        }
+    }
+
+    /** Notes records that cannot be read or rewritten. */
+    public void leave(long offset, RuntimeException cause) {
+        if (left == null || offset < left.offset()) {
+            left = new Left(offset, String.valueOf(cause.getMessage()));
+        }
+    }
+
+    /** The first records that it had to leave as they are; null if there are none. */
+    public @Nullable Left left() {
+        return left;
     }
 
     /** The records that it has found so far, without one that {@link #movesEnd}. */

@@ -180,6 +180,19 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
+    /** Deletes a new segment that has not replaced any others. */
+    public void discard() throws IOException {
+        log.lock.lock();
+        try {
+            if (inProgress != null) {
+                inProgress.deleteIfExists();
+                inProgress = null;
+            }
+        } finally {
+            log.lock.unlock();
+        }
+    }
+
     void abort() {
         aborted = true;
     }
@@ -202,10 +215,7 @@ public final class SegmentReplacement implements AutoCloseable {
         log.lock.lock();
         try {
             onEnd.run();
-            if (inProgress != null) {
-                inProgress.deleteIfExists();
-                inProgress = null;
-            }
+            discard();
         } finally {
             log.lock.unlock();
         }

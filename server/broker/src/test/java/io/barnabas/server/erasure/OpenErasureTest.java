@@ -2,6 +2,7 @@ package io.barnabas.server.erasure;
 
 import static io.barnabas.storage.log.RewrittenLogs.TP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,8 +16,12 @@ import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker may stop as soon as it has signed, and the erasure then ends without it. So its receipt must hold by itself. */
 class OpenErasureTest {
@@ -115,6 +122,77 @@ class OpenErasureTest {
         // Then
         assertFalse(logs.isOnDisk("alice"));
         assertTrue(erasure.work(() -> {}));
+    }
+
+    private void overwrite(int position, int value) throws IOException {
+        try (FileChannel file = FileChannel.open(logs.log().logSegments().get(0).logFile(), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {(byte) value}), position);
+        }
+    }
+
+    @Test
+    void shouldEraseAroundADamagedBatchAndSignWhenItIsDeleted() throws IOException {
+        // Given a flipped bit in the value of the fourth batch
+        logs.append(1, "bob");
+        overwrite((int) logs.log().size() - 2, '!');
+        logs.append(30, "alice");
+        erasure.update(progress(34, BROKER));
+
+        // When
+        erasure.eraseAtStart(logs.log(), () -> false);
+        Receipt receipt = round();
+
+        // Then
+        assertFalse(logs.isOnDisk("alice"));
+        assertTrue(logs.isOnDisk("MARK bob"));
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
+        assertFalse(erasure.work(() -> {}));
+
+        logs.log().maybeIncrementLogStartOffset(20);
+        logs.log().deleteOldSegments();
+        assertTrue(round().isSigned());
+    }
+
+    /** The positions in a header are those of base offset, length, magic, last offset and largest time. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9, 16, 23, 35})
+    void shouldEraseOtherSegmentsThanOneWithADamagedHeader(int field) throws IOException {
+        // Given
+        int fourthBatch = (int) logs.log().size();
+        logs.append(30, "alice");
+        overwrite(fourthBatch + field, 0x40);
+        Path damaged = logs.log().logSegments().get(0).logFile();
+        byte[] before = Files.readAllBytes(damaged);
+        erasure.update(progress(33, BROKER));
+
+        // When
+        erasure.eraseAtStart(logs.log(), () -> false);
+        Receipt receipt = round();
+
+        // Then
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("at offset 3 "), receipt.problem());
+        assertArrayEquals(before, Files.readAllBytes(damaged));
+        Files.write(damaged, new byte[0]);
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldReportADamagedIndexAndGoOn() throws IOException {
+        logs.append(30, "alice");
+        logs.close();
+        Path first = logs.root.resolve("orders-0/00000000000000000000.log");
+        byte[] entries = new byte[68];
+        Arrays.fill(entries, (byte) 0x7f);
+        Files.write(first.resolveSibling("00000000000000000000.txnindex"), entries);
+        logs.start();
+        erasure.update(progress(33, BROKER));
+
+        erasure.eraseAtStart(logs.log(), () -> false);
+
+        Files.write(first, new byte[0]);
+        assertFalse(logs.isOnDisk("alice"));
     }
 
     @Test

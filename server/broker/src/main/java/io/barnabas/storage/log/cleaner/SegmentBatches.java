@@ -5,6 +5,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
@@ -39,13 +40,20 @@ final class SegmentBatches {
      * @throws CorruptRecordException a batch is not whole, or its checksum does not fit
      */
     boolean visit(LogSegment segment, int fromPosition, Visitor visitor) throws IOException {
+        return visitUnchecked(segment, fromPosition, batch -> {
+            batch.ensureValid();
+            return visitor.visit(batch);
+        });
+    }
+
+    /** As {@link #visit}, but it leaves the checksums to the visitor. */
+    boolean visitUnchecked(LogSegment segment, int fromPosition, Visitor visitor) throws IOException {
         FileRecords records = segment.records();
         int position = fromPosition;
         while (position < records.sizeInBytes()) {
             guard.throwIfAborted();
             MemoryRecords read = read(segment, records, position);
             for (RecordBatch batch : read.batches()) {
-                batch.ensureValid();
                 position += batch.sizeInBytes();
                 if (!visitor.visit(batch)) {
                     return false;
@@ -68,6 +76,7 @@ final class SegmentBatches {
                     + " bytes left in segment for " + segment.logFile() + " at position " + position);
         }
         if (size > buffer.capacity()) {
+            new SegmentScan(segment).throwIfLargeAndDamaged(position, size);
             LOG.info("Growing cleaner I/O buffers from {} bytes to {} bytes.", buffer.capacity(), size);
             buffer = ByteBuffer.allocate(size);
             read = fill(records, position);

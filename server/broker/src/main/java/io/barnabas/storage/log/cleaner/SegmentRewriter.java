@@ -1,7 +1,9 @@
 package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -9,7 +11,9 @@ import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,8 +39,9 @@ public final class SegmentRewriter implements AutoCloseable {
      *
      * @param readBytes in which no key was found when they were read last
      * @param movesEnd see {@link BatchEraser#movesEnd}
+     * @param left see {@link BatchEraser#left}
      */
-    public record Erased(long readBytes, boolean movesEnd) {}
+    public record Erased(long readBytes, boolean movesEnd, BatchEraser.Left left) {}
 
     /**
      * What a part of a log has.
@@ -57,6 +62,7 @@ public final class SegmentRewriter implements AutoCloseable {
     /**
      * Removes the records with these keys below an offset, also those below the log start offset. Each segment that the log has afterwards
      * was read without a match, and no file of an older one is left. A running compaction is aborted, so that the next call succeeds.
+     * The exception is {@link Erased#left}: a batch that cannot be rewritten stays, and so does a segment whose structure is damaged.
      *
      * @param onRemoved gets the number of records for each segment that is replaced
      */
@@ -70,22 +76,12 @@ public final class SegmentRewriter implements AutoCloseable {
                     new BatchEraser(keys.newMatcher(), endOffset, log.logEndOffset(), new BufferSupplier(4));
             long readBytes = 0;
             for (LogSegment listed : log.logSegments()) {
-                if (listed.baseOffset() >= endOffset || !log.logSegments().contains(listed)) {
-                    continue;
+                if (listed.baseOffset() < endOffset && log.logSegments().contains(listed)) {
+                    readBytes += pass.erase(listed, eraser, onRemoved);
                 }
-                LogSegment segment = listed;
-                if (!pass.isFreeOf(eraser, segment)) {
-                    long before = eraser.matches();
-                    segment = pass.rewrite(segment, eraser::erase);
-                    onRemoved.accept(eraser.matches() - before);
-                    if (!pass.isFreeOf(eraser, segment)) {
-                        throw new IllegalStateException(segment.logFile() + " still has an erased key");
-                    }
-                }
-                readBytes += segment.size();
             }
             replacement.unlinkDeleted();
-            return new Erased(readBytes, eraser.movesEnd());
+            return new Erased(readBytes, eraser.movesEnd(), eraser.left());
         }
     }
 
@@ -95,7 +91,10 @@ public final class SegmentRewriter implements AutoCloseable {
         try (SegmentReplacement replacement = log.replacements().begin()) {
             LogSegment outdated = log.encryption().firstOutdated();
             if (outdated != null) {
-                new Pass(log, replacement, () -> false).rewrite(outdated, batch -> batch);
+                new Pass(log, replacement, () -> false).rewrite(outdated, batch -> {
+                    batch.ensureValid();
+                    return batch;
+                });
             }
             replacement.unlinkDeleted();
             log.encryption().dropUnusedKey();
@@ -103,7 +102,10 @@ public final class SegmentRewriter implements AutoCloseable {
         }
     }
 
-    /** Looks for keys in about {@code maxBytes} of a log. It changes nothing and is not throttled, like a consumer. */
+    /**
+     * Looks for keys in about {@code maxBytes} of a log. It changes nothing and is not throttled, like a consumer. It skips damage, which
+     * must not keep the other records from being erased.
+     */
     public static Inspected inspect(UnifiedLog log, KeyHashes keys, long fromOffset, int maxBytes) throws IOException {
         BatchEraser eraser =
                 new BatchEraser(keys.newMatcher(), Long.MAX_VALUE, log.logEndOffset(), new BufferSupplier(4));
@@ -111,14 +113,20 @@ public final class SegmentRewriter implements AutoCloseable {
         for (LogSegment segment : log.logSegments().stream()
                 .dropWhile(each -> log.segmentEndOffset(each) <= fromOffset)
                 .toList()) {
-            FileBatchCursor cursor = segment.translateOffset(fromOffset);
-            for (; cursor != null; cursor = cursor.next() ? cursor : null) {
-                RecordBatch batch = cursor.load(Integer.MAX_VALUE);
-                eraser.inspect(batch);
-                readBytes += batch.sizeInBytes();
-                if (readBytes >= maxBytes) {
-                    return new Inspected(eraser, readBytes, batch.nextOffset());
+            try {
+                FileBatchCursor cursor = segment.translateOffset(fromOffset);
+                for (; cursor != null; cursor = cursor.next() ? cursor : null) {
+                    new SegmentScan(segment)
+                            .throwIfLargeAndDamaged(cursor.position(), cursor.header().sizeInBytes());
+                    RecordBatch batch = cursor.load(Integer.MAX_VALUE);
+                    eraser.inspect(batch);
+                    readBytes += batch.sizeInBytes();
+                    if (readBytes >= maxBytes && batch.isValid() && batch.nextOffset() > fromOffset) {
+                        return new Inspected(eraser, readBytes, batch.nextOffset());
+                    }
                 }
+            } catch (CorruptRecordException | CorruptIndexException e) {
+                eraser.leave(Math.max(fromOffset, segment.baseOffset()), e);
             }
         }
         return new Inspected(eraser, readBytes, -1);
@@ -144,6 +152,8 @@ public final class SegmentRewriter implements AutoCloseable {
         private final SegmentReplacement replacement;
         private final CleaningGuard guard;
         private final SegmentBatches batches;
+        /** Behind the last batch that was read. */
+        private long nextOffset;
 
         Pass(UnifiedLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
             this.log = log;
@@ -153,8 +163,54 @@ public final class SegmentRewriter implements AutoCloseable {
             this.batches = new SegmentBatches(IO_BYTES, guard);
         }
 
-        boolean isFreeOf(BatchEraser eraser, LogSegment segment) throws IOException {
-            return batches.visit(segment, 0, batch -> !eraser.inspect(batch));
+        /** Returns the bytes in which it has found no key. */
+        long erase(LogSegment listed, BatchEraser eraser, LongConsumer onRemoved) throws IOException {
+            try {
+                if (visit(listed, batch -> !eraser.inspect(batch))) {
+                    return listed.size();
+                }
+                long before = eraser.matches();
+                LogSegment copy = rewrite(listed, eraser::erase);
+                onRemoved.accept(eraser.matches() - before);
+                if (!visit(copy, batch -> !eraser.inspect(batch))) {
+                    throw new IllegalStateException(copy.logFile() + " still has an erased key");
+                }
+                return copy.size();
+            } catch (CorruptRecordException
+                    | InvalidRecordException
+                    | CorruptIndexException
+                    | IllegalArgumentException
+                    | IllegalStateException e) {
+                // Files that are truncated during a read look damaged. With the lock held, this cannot happen.
+                replacement.ifNotAborted(() -> eraser.leave(Math.min(nextOffset, lastOffsetOf(listed)), e));
+                replacement.discard();
+                return 0;
+            }
+        }
+
+        private long lastOffsetOf(LogSegment segment) {
+            return Math.max(segment.baseOffset(), log.segmentEndOffset(segment) - 1);
+        }
+
+        /**
+         * Visits also batches with a wrong checksum, unless their header would harm the copy. A false offset would mislead its index and
+         * the recovery of the swap, and a false time would stop retention.
+         */
+        private boolean visit(LogSegment segment, SegmentBatches.Visitor visitor) throws IOException {
+            nextOffset = segment.baseOffset();
+            List<LogSegment> all = log.logSegments();
+            long end = segment == all.get(all.size() - 1) ? Long.MAX_VALUE : log.segmentEndOffset(segment);
+            return batches.visitUnchecked(segment, 0, batch -> {
+                if (batch.headerOffset() < nextOffset
+                        || batch.lastOffset() < batch.headerOffset()
+                        || batch.lastOffset() >= end
+                        || (!batch.isValid()
+                                && batch.maxTimestamp() > segment.maxTimestampSoFar().timestamp())) {
+                    throw new CorruptRecordException("The header of a batch in " + segment.logFile() + " is damaged");
+                }
+                nextOffset = batch.nextOffset();
+                return visitor.visit(batch);
+            });
         }
 
         /** @param change returns null to leave a batch out */
@@ -173,7 +229,7 @@ public final class SegmentRewriter implements AutoCloseable {
             }
             CleanedSegment copy =
                     new CleanedSegment(replacement.create(segment.baseOffset()), ByteBuffer.allocate(IO_BYTES), guard);
-            batches.visit(segment, 0, batch -> {
+            visit(segment, batch -> {
                 RecordBatch changed = change.apply(batch);
                 if (changed != null) {
                     copy.add(changed);

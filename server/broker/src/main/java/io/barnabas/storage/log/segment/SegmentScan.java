@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.segment;
 
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
@@ -13,6 +14,8 @@ import java.util.function.Predicate;
 
 /** Reads all batches of a segment, to recover it after an unclean shutdown or to find a record by its time stamp. */
 public final class SegmentScan {
+    private static final int LARGE_BATCH = 16 << 20;
+
     private final LogSegment segment;
 
     public SegmentScan(LogSegment segment) {
@@ -103,7 +106,7 @@ public final class SegmentScan {
      * where a batch must begin. The rest is not read, because it may be damaged. A batch is valid during the call only.
      * It has its records only if it is a control batch: of the others, only the headers are read.
      *
-     * @throws io.barnabas.common.record.CorruptRecordException what lies between cannot be batches
+     * @throws CorruptRecordException what lies between cannot be batches
      */
     public void replay(long fromOffset, long endOffset, Consumer<RecordBatch> onBatch) throws IOException {
         FileBatchCursor cursor = segment.translateOffset(fromOffset);
@@ -117,6 +120,17 @@ public final class SegmentScan {
             if (!BatchSearch.tryNext(cursor)) {
                 throw segment.search().damaged(cursor.nextPosition());
             }
+        }
+    }
+
+    /**
+     * Call before memory is allocated for the batch at a position. One flipped bit in its length could exhaust the heap.
+     *
+     * @throws CorruptRecordException if the batch is large, and its checksum does not fit
+     */
+    public void throwIfLargeAndDamaged(int position, int size) throws IOException {
+        if (size > LARGE_BATCH && new BatchReader(segment.log()).readValid(position) == null) {
+            throw new CorruptRecordException("The batch of " + size + " bytes at position " + position + " is damaged");
         }
     }
 
