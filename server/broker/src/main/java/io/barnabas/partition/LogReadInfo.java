@@ -30,8 +30,10 @@ public record LogReadInfo(
      * batch reports a record that is too large, and fails.
      */
     public LogReadInfo withoutIncompleteFirstBatch() {
-        return data == null || !data.firstEntryIncomplete()
-                ? this
-                : new LogReadInfo(null, null, highWatermark, lastStableOffset, logStartOffset);
+        return data == null || !data.firstEntryIncomplete() ? this : withoutRecords();
+    }
+
+    public LogReadInfo withoutRecords() {
+        return new LogReadInfo(null, null, highWatermark, lastStableOffset, logStartOffset);
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ public abstract class FetchOperation {
         try {
             select();
             beforeRead.run();
-            PartitionRead[] reads = reader.read(params, wanted, subscription);
+            PartitionRead[] reads = read(reader);
             if (isWorthAnswering(reads)) {
                 answer(reader, reads);
             } else {
@@ -72,6 +73,19 @@ public abstract class FetchOperation {
             abort();
             throw e;
         }
+    }
+
+    /** Whether a partition's records may be one empty batch. Otherwise the fetcher stays before it until a record follows. */
+    protected boolean takesOnlyEmptyBatch() {
+        return true;
+    }
+
+    private PartitionRead[] read(ReplicaReader reader) {
+        PartitionRead[] reads = reader.read(params, wanted, subscription);
+        if (!takesOnlyEmptyBatch()) {
+            Arrays.setAll(reads, i -> reads[i].withoutOnlyEmptyBatch());
+        }
+        return reads;
     }
 
     private void select() {
@@ -172,7 +186,7 @@ public abstract class FetchOperation {
         void onComplete() {
             try {
                 select();
-                answer(reader, reader.read(params, wanted, subscription));
+                answer(reader, read(reader));
             } catch (RuntimeException | Error e) {
                 abort();
                 throw e;

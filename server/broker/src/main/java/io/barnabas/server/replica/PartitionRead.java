@@ -2,6 +2,7 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.LogReadInfo;
+import io.barnabas.storage.log.FetchDataInfo;
 
 /**
  * The result of reading one partition for a fetch.
@@ -42,6 +43,17 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
 
     /** Whether the fetcher should get a response at once, even without records. */
     boolean isUrgent() {
-        return !isExpectedSoon && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere());
+        return !isExpectedSoon && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere() || endsEarly());
+    }
+
+    /** The same, but without records if they are one empty batch. */
+    PartitionRead withoutOnlyEmptyBatch() {
+        return error != Errors.NONE || !endsEarly() || info.data().cut() != FetchDataInfo.Cut.ONLY_EMPTY_BATCH
+                ? this
+                : new PartitionRead(info.withoutRecords());
+    }
+
+    private boolean endsEarly() {
+        return info.data() != null && info.data().endsEarly();
     }
 }

@@ -132,7 +132,7 @@ public final class SharePartition {
     public int availableBytes(int maxBytes) {
         throwIfClosed();
         FetchDataInfo read = log.read(Math.max(nextOffset, log.startOffset()), maxBytes, false);
-        return read == null ? 0 : read.records().sizeInBytes();
+        return read == null ? 0 : read.endsEarly() ? maxBytes : read.records().sizeInBytes();
     }
 
     /**

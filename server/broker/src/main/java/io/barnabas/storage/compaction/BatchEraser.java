@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the records with certain keys from batches, and nothing else. Unlike compaction it keeps tombstones, aborted records, records
- * without a key, and every batch, if necessary empty. So epochs, sequence numbers and open transactions survive. Not thread-safe.
+ * Removes the records with certain keys from batches, and nothing else. Unlike compaction it keeps tombstones, aborted records,
+ * and records without a key. A batch may become empty: {@link NeededBatches} decides whether it stays. Not thread-safe.
  */
 public final class BatchEraser {
     private final KeyHashes.Matcher keys;
@@ -86,7 +86,7 @@ public final class BatchEraser {
             return batch;
         }
         if (kept.isEmpty()) {
-            return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? EmptiedBatch.of(batch) : null;
+            return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? EmptiedBatch.erased(batch) : null;
         }
         try {
             return FilteredBatch.of(batch, kept, OptionalLong.empty(), buffers);

@@ -13,4 +13,23 @@ import java.util.List;
  * @param abortedTransactions the aborted transactions within the records, oldest first; null unless the read was for
  *     {@link FetchIsolation#TXN_COMMITTED}
  */
-public record FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {}
+public record FetchDataInfo(
+        Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions, Cut cut) {
+    /** The effect of {@link EmptyBatches} on a consumer's read. */
+    public enum Cut {
+        NONE,
+        /** The read has stopped before some. */
+        BEFORE_EMPTY_BATCHES,
+        /** The read has one, and nothing else. */
+        ONLY_EMPTY_BATCH
+    }
+
+    public FetchDataInfo(Records records, boolean firstEntryIncomplete, List<AbortedTxn> abortedTransactions) {
+        this(records, firstEntryIncomplete, abortedTransactions, Cut.NONE);
+    }
+
+    /** Whether waiting would not make the read longer. */
+    public boolean endsEarly() {
+        return cut != Cut.NONE;
+    }
+}

@@ -30,6 +30,7 @@ final class LocalLog {
     private final RollMarks marks;
     private final LogGaps gaps;
     private final TxnIndexChecksums checksums;
+    private final EmptyBatches emptyBatches;
     private final Object directoryLock = new Object();
     private volatile Path directory;
     private volatile LogConfig config;
@@ -59,6 +60,7 @@ final class LocalLog {
         this.config = config;
         this.segments = segments;
         this.gaps = new LogGaps(segments);
+        this.emptyBatches = new EmptyBatches(segments);
         this.lastFlushedTime = context.time().milliseconds();
     }
 
@@ -72,6 +74,10 @@ final class LocalLog {
 
     LogGaps gaps() {
         return gaps;
+    }
+
+    EmptyBatches emptyBatches() {
+        return emptyBatches;
     }
 
     Path directory() {
@@ -216,7 +222,7 @@ final class LocalLog {
             newFiles |= segment.baseOffset() >= from;
         }
         writeChecksums();
-        if (newFiles) {
+        if (emptyBatches.takeUnflushedMark() || newFiles) {
             PlatformFiles.flushDirectory(directory);
         }
         lastFlushedTime = context.time().milliseconds();

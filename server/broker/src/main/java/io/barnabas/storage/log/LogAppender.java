@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
@@ -189,6 +190,9 @@ final class LogAppender {
                     firstOffset = batch.baseOffset();
                 }
                 nextOffset = batch.nextOffset();
+                if (EmptiedBatch.isErased(batch)) {
+                    local.emptyBatches().expectBelow(local.directory(), nextOffset);
+                }
                 maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
                 validBytes += batch.sizeInBytes();
             }

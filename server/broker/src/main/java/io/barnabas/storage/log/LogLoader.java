@@ -188,6 +188,11 @@ final class LogLoader {
         LocalLog local = new LocalLog(context, directory, config, segments, marks, checksums);
         local.useKey(key);
         local.gaps().load(directory, names);
+        if (names.contains(LogFileNames.EMPTY_BATCHES)) {
+            local.emptyBatches().onMarkFound(logEndOffset);
+        } else if (recovery.hasErasedBatches()) {
+            local.emptyBatches().expectBelow(directory, logEndOffset);
+        }
         long logStartOffset = Math.max(checkpoint.logStartOffset(), local.gaps().firstOffset());
         local.gaps().removeBelow(directory, logStartOffset);
         marks.removeAbove(directory, logEndOffset);

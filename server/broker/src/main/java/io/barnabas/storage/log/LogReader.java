@@ -28,11 +28,11 @@ final class LogReader {
      * The batches from the one that holds {@code startOffset} up to {@code limit}.
      *
      * @param limit where reading stops, with its place on disk
-     * @param abortedTxns whether to collect aborted transactions
      */
     FetchDataInfo read(
-            long startOffset, int maxLength, boolean minOneMessage, LogOffsetMetadata limit, boolean abortedTxns)
+            long startOffset, int maxLength, boolean minOneMessage, LogOffsetMetadata limit, FetchIsolation isolation)
             throws IOException {
+        boolean abortedTxns = isolation == FetchIsolation.TXN_COMMITTED;
         LogOffsetMetadata end = log.logEndOffset();
         log.gaps().throwIfAnyBetween(startOffset, startOffset + 1);
         LogSegment segment = log.segments().floor(startOffset);
@@ -46,14 +46,21 @@ final class LogReader {
         if (startOffset >= limit.messageOffset()) {
             return empty(abortedTxns);
         }
+        boolean hidesEmpty = isolation != FetchIsolation.LOG_END && log.emptyBatches().mayFollow(startOffset);
+        long from = startOffset;
+        if (hidesEmpty) {
+            from = log.emptyBatches().skip(startOffset, limit.messageOffset());
+            segment = log.segments().floor(from);
+        }
         while (segment != null && segment.baseOffset() <= limit.segmentBaseOffset()) {
             int maxPosition = segment.baseOffset() == limit.segmentBaseOffset()
                     ? limit.relativePositionInSegment()
                     : segment.size();
-            SegmentSlice slice = segment.read(startOffset, log.endOf(segment), maxLength, maxPosition, minOneMessage);
+            SegmentSlice slice = segment.read(from, log.endOf(segment), maxLength, maxPosition, minOneMessage);
             if (slice != null) {
                 log.gaps().throwIfAnyBetween(startOffset, segment.baseOffset());
-                return found(startOffset, segment, slice, abortedTxns);
+                FetchDataInfo found = found(from, segment, slice, abortedTxns);
+                return hidesEmpty ? log.emptyBatches().cut(found) : found;
             }
             // The offset lies in a gap at the end of this segment: the next one starts above it.
             segment = log.segments().higher(segment.baseOffset());

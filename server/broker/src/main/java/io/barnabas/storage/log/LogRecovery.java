@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.CorruptIndexException;
@@ -39,6 +40,7 @@ final class LogRecovery {
     private TrustedPart.End trusted;
 
     private long unflushedBytes;
+    private boolean hasErasedBatches;
 
     LogRecovery(
             LogContext context,
@@ -73,6 +75,11 @@ final class LogRecovery {
 
     long unflushedBytes() {
         return unflushedBytes;
+    }
+
+    /** Whether it has read any. A power failure may have lost their mark. */
+    boolean hasErasedBatches() {
+        return hasErasedBatches;
     }
 
     /** Returns where the log ends. */
@@ -187,6 +194,7 @@ final class LogRecovery {
             if (cancelled.getAsBoolean()) {
                 throw new LoadCancelledException(ident + " The recovery was cancelled");
             }
+            hasErasedBatches |= EmptiedBatch.isErased(batch);
             int epoch = batch.partitionLeaderEpoch();
             if (epoch >= 0 && epoch > epochs.latestEpoch().orElse(-1)) {
                 epochs.assign(epoch, batch.baseOffset());

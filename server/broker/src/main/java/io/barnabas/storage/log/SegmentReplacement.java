@@ -76,6 +76,20 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
+    /** Tells the log that its batches may be empty, before any is written so. See {@link EmptyBatches}. */
+    public void expectEmptyBatches() throws IOException {
+        log.lock.lock();
+        try {
+            throwIfAborted();
+            local.emptyBatches().expectBelow(local.directory(), log.logEndOffset());
+        } finally {
+            log.lock.unlock();
+        }
+        if (local.emptyBatches().takeUnflushedMark()) {
+            PlatformFiles.flushDirectory(local.directory());
+        }
+    }
+
     /** Removes the files of replaced and deleted segments from the directory now. Running reads continue. */
     public void unlinkDeleted() throws IOException {
         log.lock.lock();

@@ -241,13 +241,12 @@ public final class UnifiedLog implements PartitionLog {
 
     @Override
     public FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
-        boolean committed = isolation == FetchIsolation.TXN_COMMITTED;
         return readFiles("reading from", () -> {
             if (startOffset < logStartOffset()) {
                 throw outOfRange(startOffset);
             }
             return state.reader.read(
-                    startOffset, maxBytes, minOneMessage, state.offsets.readLimit(isolation), committed);
+                    startOffset, maxBytes, minOneMessage, state.offsets.readLimit(isolation), isolation);
         });
     }
 

@@ -20,14 +20,17 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -88,7 +91,7 @@ class ErasedLogTest {
         erase(logs.log(), 7);
 
         assertEquals(List.of("1:bob", "2:null", "5:bob", "7:alice"), logs.records());
-        assertEquals(4, logs.batches(FetchIsolation.LOG_END).size());
+        assertEquals(3, logs.batches(FetchIsolation.LOG_END).size());
         assertEquals(4, removed);
         assertEquals(logs.records(), logs.kill().start().records());
     }
@@ -142,6 +145,124 @@ class ErasedLogTest {
         assertTrue(logs.log()
                 .appendAsLeader(with(transactional(2, 0), "alice").build(), 0, AppendContext.CLIENT)
                 .duplicate());
+    }
+
+    private List<Long> offsetsOfBatches() throws IOException {
+        return logs.batches(FetchIsolation.LOG_END).stream().map(RecordBatch::baseOffset).toList();
+    }
+
+    private void useOneSegment() throws IOException {
+        logs.close();
+        logs.settings.put("segment.bytes", "100000");
+        logs.start();
+    }
+
+    @Test
+    void shouldKeepOnlyTheEmptyBatchesThatAreNeeded() throws IOException {
+        // Given 0-2 without a producer, 3-10 of one transaction, its marker, and 12-15 of the next leader
+        useOneSegment();
+        logs.append(3, "alice");
+        for (int sequence = 0; sequence < 8; sequence++) {
+            logs.append(with(transactional(1, sequence), "alice"));
+        }
+        abort(1);
+        for (int i = 0; i < 4; i++) {
+            logs.log().appendAsLeader(batch(Compression.NONE, "alice").build(), 1, AppendContext.CLIENT);
+        }
+        logs.log().updateHighWatermark(16);
+
+        // When
+        erase();
+
+        // Then
+        assertEquals(List.of(0L, 3L, 6L, 7L, 8L, 9L, 10L, 11L, 12L, 15L), offsetsOfBatches());
+        assertEquals(16, logs.kill().start().log().logEndOffset());
+        assertEquals(List.of(0L, 3L, 6L, 7L, 8L, 9L, 10L, 11L, 12L, 15L), offsetsOfBatches());
+    }
+
+    @Test
+    void shouldKeepEveryBatchThatATruncationCanMakeTheLast() throws IOException {
+        logs.append(3, "alice");
+        for (int i = 0; i < 3; i++) {
+            logs.log().appendAsLeader(batch(Compression.NONE, "alice").build(), 0, AppendContext.CLIENT);
+        }
+
+        erase(logs.log(), Long.MAX_VALUE);
+
+        assertEquals(List.of(0L, 2L, 3L, 4L, 5L), offsetsOfBatches());
+    }
+
+    /** Runs of empty batches at the start, across segments and at the end. Each has its own producer, so all of them stay. */
+    private void eraseRuns() throws IOException {
+        for (int offset = 0; offset < 40; offset++) {
+            String key = List.of(3, 5, 8, 30).contains(offset) ? "bob" : "alice";
+            logs.append(with(new RecordBatchBuilder(Compression.NONE).producerState(offset, (short) 0, 0), key));
+        }
+        erase();
+        assertEquals(40, offsetsOfBatches().size());
+    }
+
+    /** The offsets in each response, with a minus before those of empty batches. */
+    private static List<List<Long>> responses(UnifiedLog log, FetchIsolation isolation) throws IOException {
+        List<List<Long>> responses = new ArrayList<>();
+        for (long position = 0; position < log.logEndOffset() && responses.size() < 100; ) {
+            List<Long> offsets = new ArrayList<>();
+            for (RecordBatch batch : LogFixture.memory(log.read(position, 100_000, isolation, true)).batches()) {
+                offsets.add(batch.count() == 0 ? -batch.baseOffset() : batch.baseOffset());
+                position = batch.nextOffset();
+            }
+            responses.add(offsets);
+        }
+        return responses;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HIGH_WATERMARK", "TXN_COMMITTED"})
+    void shouldGiveConsumersNoTwoEmptyBatchesInARow(FetchIsolation isolation) throws IOException {
+        List<List<Long>> expected = List.of(List.of(3L, -4L, 5L), List.of(8L), List.of(30L), List.of(-39L));
+
+        eraseRuns();
+
+        assertEquals(expected, responses(logs.log(), isolation));
+        assertTrue(logs.log().read(8, 100_000, isolation, true).endsEarly());
+        logs.close();
+        logs.start().log().updateHighWatermark(40);
+        assertEquals(expected, responses(logs.log(), isolation));
+    }
+
+    @Test
+    void shouldHideThemOnAReplicaThatHasCopiedThem() throws IOException {
+        // Given
+        eraseRuns();
+        TopicPartition other = new TopicPartition("copy", 0);
+        UnifiedLog copy = logs.manager.getOrCreateLog(other, Optional.empty());
+
+        // When
+        for (RecordBatch batch : logs.batches(FetchIsolation.LOG_END)) {
+            copy.appendAsFollower(new MemoryRecords(batch.buffer()));
+        }
+        copy.updateHighWatermark(40);
+
+        // Then, also if a power failure has lost the mark
+        List<Long> last = List.of(-39L);
+        assertEquals(last, responses(copy, FetchIsolation.HIGH_WATERMARK).get(3));
+        logs.kill();
+        Files.delete(copy.directory().resolve(LogFileNames.EMPTY_BATCHES));
+        copy = logs.start().manager.getLog(other).orElseThrow();
+        copy.updateHighWatermark(40);
+        assertEquals(last, responses(copy, FetchIsolation.HIGH_WATERMARK).get(3));
+    }
+
+    @Test
+    void shouldEndAConsumersSkipAtAnOpenTransaction() throws IOException {
+        logs.append(4, "alice");
+        logs.append(with(transactional(1, 0), "open"));
+
+        erase();
+
+        RecordBatch only = LogFixture.memory(logs.log().read(0, 100_000, FetchIsolation.TXN_COMMITTED, true))
+                .firstBatch();
+        assertEquals(logs.log().lastStableOffset(), only.nextOffset());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.coordination.store.MetadataStore.Node;
@@ -106,8 +107,15 @@ public final class ClientWitness implements Witness {
                 () -> "a consumer was told of the high watermark " + highWatermark + ", but only records below "
                         + history.committedEnd() + " are committed");
         long expected = -1;
+        boolean followsErased = false;
         for (RecordBatch batch : records.batches()) {
             read++;
+            require(
+                    "ReadersGetNoEmptyPairs",
+                    partition,
+                    !followsErased || batch.count() != 0,
+                    () -> "a consumer got a second empty batch in a row at offset " + batch.baseOffset());
+            followsErased = EmptiedBatch.isErased(batch);
             StoredBatch known = history.committedAt(batch.baseOffset());
             long next = expected;
             require(
@@ -120,12 +128,12 @@ public final class ClientWitness implements Witness {
             require(
                     "ReadersMissNothing",
                     partition,
-                    next < 0 || batch.baseOffset() == next || isGap(partition, next, batch.baseOffset()),
+                    next < 0 || batch.baseOffset() == next || isGap(history, next, batch.baseOffset()),
                     () -> "offset " + batch.baseOffset() + " was read where " + next + " comes next");
             require(
                     "ReadersMissNothing",
                     partition,
-                    next >= 0 || batch.baseOffset() <= fetchOffset || isGap(partition, fetchOffset, batch.baseOffset()),
+                    next >= 0 || batch.baseOffset() <= fetchOffset || isGap(history, fetchOffset, batch.baseOffset()),
                     () -> "offset " + batch.baseOffset() + " was read where " + fetchOffset + " was asked for");
             expected = batch.nextOffset();
         }
@@ -137,9 +145,10 @@ public final class ClientWitness implements Witness {
                         && StoredBatch.of(batch).isSameOrCompacted(known);
     }
 
-    /** Returns whether compaction explains the gap between the two offsets. */
-    private static boolean isGap(TopicPartition partition, long expected, long found) {
-        return CompactedKeepsTheNewest.isCompacted(partition) && found > expected;
+    /** Returns whether compaction or an erasure explains the gap between the two offsets. */
+    private static boolean isGap(PartitionHistory history, long expected, long found) {
+        return found > expected
+                && (CompactedKeepsTheNewest.isCompacted(history.partition) || history.mayBeErased(expected, found));
     }
 
     private static String key(String group, TopicPartition partition) {

@@ -9,11 +9,12 @@ final class CommittedNeverChanges extends Invariant {
         super(histories);
     }
 
-    /** Only compaction and pruning may leave a gap between the end of a batch and the next batch. */
+    /** Only compaction, pruning and erasures may leave a gap between the end of a batch and the next batch. */
     void checkFollows(Replica replica, StoredBatch batch, long endBefore) {
         long start = replica.log().files().isPruned() ? replica.log().logStartOffset() : 0;
         if (batch.baseOffset() > Math.max(endBefore, start)
-                && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)) {
+                && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)
+                && !replica.history().mayBeErased(Math.max(endBefore, start), batch.baseOffset())) {
             violated("the " + replica + " has no records between offset " + endBefore + " and " + batch);
         }
     }

@@ -112,6 +112,23 @@ public final class PartitionHistory {
         return true;
     }
 
+    /** Whether erasures cover all records between two offsets, and these are committed. */
+    boolean mayBeErased(long from, long to) {
+        if (erasures.isEmpty() || to > committedEnd()) {
+            return false;
+        }
+        for (StoredBatch batch : committed) {
+            if (batch.lastOffset() >= from && batch.baseOffset() < to) {
+                for (Record record : batch.view()) {
+                    if (record.offset() >= from && (batch.view().isControlBatch() || !mayBeErased(record))) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return true;
+    }
+
     /** The committed batch with this base offset, null when there is none. */
     StoredBatch committedAt(long baseOffset) {
         int low = 0;

@@ -54,6 +54,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
     private static final short FIRST_VERSION_OF_FOLLOWER_READS = 11;
 
     private static final short FIRST_VERSION_WITH_REPLICA_STATE = 15;
+    private static final short VERSION_OF_KAFKA_GO = 10;
     private static final byte READ_COMMITTED = 1;
     private static final int MAX_ELEMENTS = 250_000;
 
@@ -200,6 +201,12 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             this.context = context;
             this.fetch = fetch;
             this.access = access;
+        }
+
+        /** The reader of kafka-go would jump back to offset 1, and so deliver the partition again and again. */
+        @Override
+        protected boolean takesOnlyEmptyBatch() {
+            return context.apiVersion() != VERSION_OF_KAFKA_GO || fetch.kind() != FetchContext.Kind.SESSIONLESS;
         }
 
         /** Partitions that the client may not read are answered with the others. They do not end the others' wait. */

@@ -2,12 +2,14 @@ package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.BatchEraser;
+import io.barnabas.storage.compaction.NeededBatches;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
@@ -77,7 +79,7 @@ public final class SegmentRewriter implements AutoCloseable {
             long readBytes = 0;
             for (LogSegment listed : log.logSegments()) {
                 if (listed.baseOffset() < endOffset && log.logSegments().contains(listed)) {
-                    readBytes += pass.erase(listed, eraser, onRemoved);
+                    readBytes += pass.erase(listed, eraser, endOffset, onRemoved);
                 }
             }
             replacement.unlinkDeleted();
@@ -164,13 +166,14 @@ public final class SegmentRewriter implements AutoCloseable {
         }
 
         /** Returns the bytes in which it has found no key. */
-        long erase(LogSegment listed, BatchEraser eraser, LongConsumer onRemoved) throws IOException {
+        long erase(LogSegment listed, BatchEraser eraser, long endOffset, LongConsumer onRemoved) throws IOException {
             try {
-                if (visit(listed, batch -> !eraser.inspect(batch))) {
+                NeededBatches needed = new NeededBatches(Math.min(endOffset, log.lastStableOffset()));
+                if (!hasKeys(listed, eraser, needed)) {
                     return listed.size();
                 }
                 long before = eraser.matches();
-                LogSegment copy = rewrite(listed, eraser::erase);
+                LogSegment copy = rewriteWithoutKeys(listed, eraser, needed);
                 onRemoved.accept(eraser.matches() - before);
                 if (!visit(copy, batch -> !eraser.inspect(batch))) {
                     throw new IllegalStateException(copy.logFile() + " still has an erased key");
@@ -186,6 +189,32 @@ public final class SegmentRewriter implements AutoCloseable {
                 replacement.discard();
                 return 0;
             }
+        }
+
+        /** Reads to the end in any case, to count the batches. */
+        private boolean hasKeys(LogSegment segment, BatchEraser eraser, NeededBatches needed) throws IOException {
+            boolean[] found = {false};
+            visit(segment, batch -> {
+                needed.count(batch);
+                if (batch.count() == 0) {
+                    // The log lacks its mark if Apache Kafka has copied it.
+                    replacement.expectEmptyBatches();
+                }
+                found[0] = found[0] || eraser.inspect(batch);
+                return true;
+            });
+            return found[0];
+        }
+
+        private LogSegment rewriteWithoutKeys(LogSegment segment, BatchEraser eraser, NeededBatches needed)
+                throws IOException {
+            replacement.rollIfActive(segment);
+            replacement.expectEmptyBatches();
+            return rewrite(segment, batch -> {
+                boolean isNeeded = needed.isNeeded(batch);
+                RecordBatch rest = eraser.erase(batch);
+                return rest == null || (!isNeeded && EmptiedBatch.isErased(rest) && rest.isValid()) ? null : rest;
+            });
         }
 
         private long lastOffsetOf(LogSegment segment) {

@@ -28,6 +28,9 @@ public final class LogFileNames {
     /** An empty file in a log that is copied anew, and is incomplete below the file's offset. Apache Kafka ignores it. */
     public static final String INCOMPLETE = ".incomplete";
 
+    /** The whole name of an empty file in a log in which an erasure has left empty batches. Apache Kafka ignores it. */
+    public static final String EMPTY_BATCHES = "empty-batches";
+
     /** A file that a later step removes from disk. */
     public static final String DELETED = ".deleted";
 

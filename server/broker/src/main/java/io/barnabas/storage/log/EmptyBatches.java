@@ -1,0 +1,113 @@
+package io.barnabas.storage.log;
+
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.FileBatchCursor;
+import io.barnabas.common.record.FileRecords;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.FetchDataInfo.Cut;
+import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.log.segment.LogSegments;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps the empty batches that erasures have left away from consumers. kafka-go panics at two in a row, and jumps back to offset 1 after
+ * a response without a record. So a response has an empty batch only between two others, or alone if nothing else can advance the
+ * consumer's position.
+ *
+ * <p>That takes a look at each header. An empty file marks the logs that need it. Changes need the log's lock.
+ */
+final class EmptyBatches {
+    /** Bounds the work of one read. The consumer then gets the last of them, and asks again. */
+    private static final int MAX_SKIPPED = 100_000;
+
+    private final LogSegments segments;
+    private final AtomicBoolean isMarkUnflushed = new AtomicBoolean();
+    /** All of them lie below this offset. 0 while the log has no mark. */
+    private volatile long endOffset;
+
+    EmptyBatches(LogSegments segments) {
+        this.segments = segments;
+    }
+
+    /** The log has a mark, which does not tell where they are. */
+    void onMarkFound(long logEndOffset) {
+        endOffset = logEndOffset;
+    }
+
+    /** Call before batches below this offset are written empty. */
+    void expectBelow(Path directory, long offset) throws IOException {
+        if (endOffset == 0) {
+            Files.write(directory.resolve(LogFileNames.EMPTY_BATCHES), new byte[0]);
+            isMarkUnflushed.set(true);
+        }
+        endOffset = Math.max(endOffset, offset);
+    }
+
+    /** Whether the caller has to flush the directory. */
+    boolean takeUnflushedMark() {
+        return isMarkUnflushed.getAndSet(false);
+    }
+
+    boolean mayFollow(long offset) {
+        return offset < endOffset;
+    }
+
+    /** Where a consumer's read begins: behind the empty batches at this offset, or at the last of them if no other follows. */
+    long skip(long startOffset, long limitOffset) throws IOException {
+        long next = startOffset;
+        int skipped = 0;
+        for (LogSegment segment = segments.floor(startOffset);
+                segment != null;
+                segment = segments.higher(segment.baseOffset())) {
+            FileBatchCursor cursor = segment.translateOffset(next);
+            for (; cursor != null; cursor = cursor.next() ? cursor : null) {
+                RecordBatch batch = cursor.header();
+                if (batch.lastOffset() >= limitOffset || skipped++ == MAX_SKIPPED) {
+                    return Math.max(startOffset, next - 1);
+                }
+                if (batch.count() != 0) {
+                    return next;
+                }
+                next = batch.nextOffset();
+            }
+        }
+        return Math.max(startOffset, next - 1);
+    }
+
+    /** Ends a read before two empty batches in a row, and before one at its end. */
+    FetchDataInfo cut(FetchDataInfo read) throws IOException {
+        if (!(read.records() instanceof FileRecords records)) {
+            return read;
+        }
+        FileBatchCursor cursor = records.batches(0);
+        int firstEmpty = -1;
+        try {
+            while (cursor.next() && (firstEmpty >= 0 || mayFollow(cursor.header().lastOffset()))) {
+                if (cursor.header().count() != 0) {
+                    firstEmpty = -1;
+                } else if (cursor.position() == 0) {
+                    return upTo(read, records, cursor.nextPosition(), Cut.ONLY_EMPTY_BATCH);
+                } else if (firstEmpty >= 0) {
+                    return upTo(read, records, firstEmpty, Cut.BEFORE_EMPTY_BATCHES);
+                } else {
+                    firstEmpty = cursor.position();
+                }
+            }
+        } catch (CorruptRecordException e) {
+            // As in other logs, the consumer gets the batches before the damage, and then finds it.
+        }
+        return firstEmpty < 0 ? read : upTo(read, records, firstEmpty, Cut.NONE);
+    }
+
+    private static FetchDataInfo upTo(FetchDataInfo read, FileRecords records, int size, Cut cut) {
+        return new FetchDataInfo(
+                new FileRecords(records.channel(), records.position(), size),
+                false,
+                read.abortedTransactions(),
+                cut);
+    }
+}
