@@ -272,6 +272,11 @@ func (s *scenarios) consume() {
 	expect(numbers(41, 100, 2), texts(found, 1), "from the middle")
 }
 
+func (s *scenarios) erased() {
+	expect(numbers(0, 5, 1), texts(got(s.client.Read("erased", map[int32]int64{0: 0}, 5)), 0), "values")
+	expect(numbers(0, 5, 1), texts(got(s.client.ReadCommitted("erased", map[int32]int64{0: 0}, 5)), 0), "committed values")
+}
+
 func (s *scenarios) time() {
 	topic := s.topic("time", 1)
 	records := numbered(0, 50, 1)
@@ -535,6 +540,9 @@ func unsecured(client Client, prefix string) (all []capability) {
 	s := &scenarios{client, prefix, bufio.NewReader(os.Stdin)}
 	for _, codec := range []string{"none", "gzip", "snappy", "lz4", "zstd"} {
 		all = append(all, capability{codec, func() { s.codec(codec) }})
+	}
+	if contains(os.Args[3:], "erased") {
+		all = append(all, capability{"erased", s.erased})
 	}
 	return append(all, capability{"headers", s.headers}, capability{"tiny", s.tiny}, capability{"big", s.big},
 		capability{"limit", s.limit}, capability{"idempotent", s.idempotent}, capability{"consume", s.consume},

@@ -128,6 +128,12 @@ class Scenarios {
     expect(range(41, 100, 2), texts(found.filter(r => r.partition === 1)))
   }
 
+  async erased () {
+    for (const committed of [false, true]) {
+      expect(range(0, 5), texts(await this.client.read('erased', { 0: 0 }, 5, committed)))
+    }
+  }
+
   async time () {
     const topic = await this.topic('time')
     await this.client.produce(topic, numbered(50).map((r, n) => ({ ...r, timestamp: BASE + 1_000 * n })))
@@ -336,6 +342,7 @@ function unsecured (client, prefix) {
     'resume', 'topics', 'groups', 'delete', 'restart', 'transaction']) {
     capabilities.push([name, () => scenarios[name]()])
   }
+  if (process.argv.slice(4).includes('erased')) capabilities.push(['erased', () => scenarios.erased()])
   return capabilities
 }
 

@@ -132,6 +132,11 @@ class Scenarios:
         expect([str(n).encode() for n in range(0, 100, 2)], [r.value for r in found if r.partition == 0])
         expect([str(n).encode() for n in range(41, 100, 2)], [r.value for r in found if r.partition == 1])
 
+    def erased(self):
+        for committed in (False, True):
+            found = self.client.read("erased", {0: 0}, 5, committed=committed)
+            expect([str(n).encode() for n in range(5)], [r.value for r in found])
+
     def time(self):
         topic = self.topic("time")
         self.client.produce(topic, [Record(str(n).encode(), timestamp=BASE + 1_000 * n) for n in range(50)])
@@ -331,6 +336,8 @@ def unsecured(client, prefix):
     for name in ("headers", "tiny", "big", "limit", "idempotent", "consume", "time", "group", "cooperative", "resume",
                  "topics", "groups", "delete", "restart", "transaction"):
         capabilities[name] = getattr(scenarios, name)
+    if "erased" in sys.argv[3:]:
+        capabilities["erased"] = scenarios.erased
     return capabilities
 
 

@@ -82,6 +82,11 @@ consume() {
     same "$(seq 90 99)" "$("${kcat[@]}" -C -q -e -p 0 -o -10 -t "$prefix-consume")"
 }
 
+erased() {
+  same "$(seq 0 4)" "$(read_all -t erased -X isolation.level=read_uncommitted)" &&
+    same "$(seq 0 4)" "$(read_all -t erased -X isolation.level=read_committed)"
+}
+
 at_time() {
   echo before | "${kcat[@]}" -P -p 0 -t "$prefix-time" || return
   read -rt 0.2 <> <(:)
@@ -217,4 +222,5 @@ skipped groups "kcat has no admin calls"
 skipped delete "kcat has no admin calls"
 capability restart restart
 capability transaction transaction
+[[ $only != *" erased "* ]] || capability erased erased
 $good

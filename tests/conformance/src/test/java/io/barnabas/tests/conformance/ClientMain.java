@@ -22,6 +22,9 @@ public final class ClientMain {
         Map<String, Use> capabilities = args[0].startsWith("@")
                 ? SecuredScenarios.of(Path.of(args[0].substring(1)), args[1])
                 : new ClientProgram(Map.of("bootstrap.servers", args[0]), args[1]).capabilities();
+        if (List.of(args).contains("erased")) {
+            capabilities.put("erased", new ClientProgram(Map.of("bootstrap.servers", args[0]), args[1])::erased);
+        }
         boolean allGood = true;
         for (Map.Entry<String, Use> capability : capabilities.entrySet()) {
             if (args.length > 2 && !List.of(args).contains(capability.getKey())) {

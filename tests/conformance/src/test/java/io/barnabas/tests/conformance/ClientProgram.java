@@ -221,6 +221,15 @@ final class ClientProgram {
         }
     }
 
+    void erased() {
+        for (String isolation : List.of("read_uncommitted", "read_committed")) {
+            List<String> found = new ArrayList<>();
+            readAll("erased", "isolation.level", isolation)
+                    .forEach(record -> found.add(new String(record.value(), StandardCharsets.UTF_8)));
+            expect(List.of("0", "1", "2", "3", "4"), found);
+        }
+    }
+
     private void idempotence() throws Exception {
         String topic = topic("idempotent", 3);
         List<Future<RecordMetadata>> results = new ArrayList<>();

@@ -47,6 +47,11 @@ record Program(String client, List<String> command, Map<String, String> environm
         return programs;
     }
 
+    /** All clients that read a topic after an erasure. */
+    static List<Program> ofErasure() {
+        return Stream.concat(all().stream(), Stream.of(go("kafka-go"))).toList();
+    }
+
     /** Clients of the schema registry. */
     static List<Program> ofRegistry() {
         return List.of(
