@@ -144,10 +144,13 @@ public final class Encryption {
         if (ring.hasMasterKey()) {
             Predicate<UnifiedLog> isGone =
                     log -> logs.getLog(log.topicPartition()).orElse(null) != log
-                            && !upkeep.copies().contains(log);
+                            && !logs.futureLogs().contains(log);
             settled.keySet().removeIf(isGone);
             problems.keySet().removeIf(isGone);
-            // First all keys, so that no new record waits for the old ones of other logs.
+            // First all keys, because appends wait for them.
+            logs.futureLogs().stream()
+                    .filter(copy -> !isPaused(copy))
+                    .forEach(copy -> attempt(copy, copy.encryption()::updateKey));
             List<UnifiedLog> due = logs.allLogs().stream()
                     .filter(log -> !isSettled(log) && !isPaused(log) && !isOrphan(log))
                     .sorted(Comparator.comparing(UnifiedLog::topicPartition))
@@ -178,7 +181,7 @@ public final class Encryption {
 
     /** Whatever their settings are: memory may have the last copy of a key. */
     private List<UnifiedLog> rotationDue() {
-        return Stream.concat(logs.allLogs().stream(), upkeep.copies().stream())
+        return Stream.concat(logs.allLogs().stream(), logs.futureLogs().stream())
                 .filter(log -> log.encryption().isRotationDue())
                 .sorted(Comparator.comparing(UnifiedLog::topicPartition))
                 .toList();

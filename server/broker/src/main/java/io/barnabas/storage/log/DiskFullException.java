@@ -4,8 +4,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 
 /**
- * Thrown when the volume of a log directory is full, the process lacks file descriptors, or a log waits for the repair of a missing
- * file. Nothing was appended, and the disk has not failed. Clients get KAFKA_STORAGE_ERROR and retry. The broker
+ * Thrown when the volume of a log directory is full, the process lacks file descriptors, or a log waits for its key or for the repair
+ * of a missing file. Nothing was appended, and the disk has not failed. Clients get KAFKA_STORAGE_ERROR and retry. The broker
  * must not treat it as a failure of the directory.
  */
 public final class DiskFullException extends ApiException {

@@ -110,6 +110,14 @@ final class LocalLog {
         return config.encrypted() ? key : null;
     }
 
+    /** Call before records are written. The setting arrives on one thread, and another then has to get the key. */
+    void throwIfKeyIsMissing() {
+        if (config.encrypted() && key == null) {
+            throw new DiskFullException(
+                    "Nothing is written to " + context.topicPartition() + " until it has its encryption key", null);
+        }
+    }
+
     LogOffsetMetadata logEndOffset() {
         return logEndOffset;
     }

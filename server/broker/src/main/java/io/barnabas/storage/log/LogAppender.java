@@ -246,6 +246,7 @@ final class LogAppender {
 
     private void append(List<MemoryRecords> records, long firstOffset, long lastOffset, long maxTimestamp)
             throws IOException {
+        local.throwIfKeyIsMissing();
         long beginNs = local.context().time().nanoseconds();
         int size = 0;
         for (MemoryRecords each : records) {

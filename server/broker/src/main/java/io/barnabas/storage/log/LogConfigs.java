@@ -3,19 +3,20 @@ package io.barnabas.storage.log;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The configuration of logs: the broker's defaults and the overrides of topics. Thread-safe. */
 final class LogConfigs {
-    private final Collection<UnifiedLog> logs;
+    private final List<Collection<UnifiedLog>> views;
     private volatile LogConfig defaults;
     private volatile Function<String, Map<String, String>> overrides = topic -> Map.of();
 
-    /** @param logs that follow changes: a view, not a copy */
-    LogConfigs(LogConfig defaults, Collection<UnifiedLog> logs) {
+    /** @param views of the logs that follow changes */
+    LogConfigs(LogConfig defaults, List<Collection<UnifiedLog>> views) {
         this.defaults = defaults;
-        this.logs = logs;
+        this.views = views;
     }
 
     /** @param source the overrides of a topic, by its name */
@@ -44,7 +45,7 @@ final class LogConfigs {
     }
 
     synchronized void onTopic(String topic, Map<String, String> newOverrides) {
-        for (UnifiedLog log : logs) {
+        for (UnifiedLog log : logs()) {
             if (log.topicPartition().topic().equals(topic)) {
                 log.updateConfig(defaults.withOverrides(newOverrides));
             }
@@ -53,8 +54,12 @@ final class LogConfigs {
 
     synchronized void onDefaults(LogConfig newDefaults) {
         defaults = newDefaults;
-        for (UnifiedLog log : logs) {
+        for (UnifiedLog log : logs()) {
             log.updateConfig(newDefaults.withOverrides(log.config().overrides()));
         }
+    }
+
+    private List<UnifiedLog> logs() {
+        return views.stream().flatMap(Collection::stream).toList();
     }
 }

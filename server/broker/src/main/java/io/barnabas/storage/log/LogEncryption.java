@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds, renews and removes the key of an open log, for the one thread that follows the settings. A log that is created or loaded gets
- * its key before its first append. One whose setting changes writes plain records until this thread has got the key.
+ * its key before its first append. One whose setting changes refuses appends until this thread has got the key.
  */
 public final class LogEncryption {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");

@@ -90,12 +90,12 @@ public final class LogManager implements AutoCloseable {
         this.environment = environment;
         this.settings = settings;
         this.producerIdExpirationMs = settings.producerIdExpirationMs();
-        this.configs = new LogConfigs(defaultConfig, logs.values());
         this.scheduler = scheduler;
         this.time = time;
         this.deleter = new LogDeleter(scheduler, environment.ids());
         this.dirs = new LogDirs(settings, time, this::handleLogDirFailure);
         this.futureLogs = new FutureLogs(dirs.all(), this::openNew);
+        this.configs = new LogConfigs(defaultConfig, List.of(logs.values(), futureLogs.all()));
         this.upkeep = new LogUpkeep(dirs, futureLogs, this, this::context, configs, () -> roomListener.run());
         this.tasks = new LogTasks(settings, scheduler, logs.values());
         // Retention may free disk space, so it does not wait for its interval when a disk is full.
@@ -463,6 +463,7 @@ public final class LogManager implements AutoCloseable {
             throw dir.failed("Error while creating future log for " + tp, e);
         }
         UnifiedLog future = futureLogs.create(present, dir);
+        configs.update(future);
         // The cleaner now skips the partition. Otherwise the copy could miss a tombstone and keep the deleted record.
         present.replacements().abort();
         return future;

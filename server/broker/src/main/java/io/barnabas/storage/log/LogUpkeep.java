@@ -128,16 +128,12 @@ public final class LogUpkeep {
         return futureLogs.has(tp) || loading == null || loading.isLoading(tp) || loading.isPostponed(tp);
     }
 
-    /** The logs into which moves between log directories write. */
-    public Collection<UnifiedLog> copies() {
-        return futureLogs.all();
-    }
-
-    /** Whether a move that began before the topic was encrypted still writes readable records. */
+    /** Whether a move that began before the topic was encrypted has written readable records. */
     public boolean hasPlainCopy(TopicPartition tp) {
         return futureLogs.all().stream()
-                .anyMatch(copy ->
-                        copy.topicPartition().equals(tp) && !copy.config().encrypted());
+                .filter(copy -> copy.topicPartition().equals(tp))
+                .flatMap(copy -> copy.logSegments().stream())
+                .anyMatch(segment -> segment.size() > 0 && !segment.isEncrypted());
     }
 
     /** Deletes what interrupted moves of these partitions have left behind. Otherwise it stays until their next move. */

@@ -107,6 +107,7 @@ public final class SegmentReplacement implements AutoCloseable {
         log.lock.lock();
         try {
             throwIfAborted();
+            local.throwIfKeyIsMissing();
             inProgress = LogSegment.createCleaned(local.directory(), baseOffset, local.segmentConfig());
             inProgress.begin(local.keyForNewSegments());
             return inProgress;

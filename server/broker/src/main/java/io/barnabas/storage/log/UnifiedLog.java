@@ -148,9 +148,9 @@ public final class UnifiedLog implements PartitionLog {
 
     /** Takes effect with the next append, roll, or retention run. */
     public void updateConfig(LogConfig newConfig) {
-        boolean compacted = config().compact();
+        LogConfig old = config();
         local.updateConfig(newConfig);
-        if (compacted && !newConfig.compact()) {
+        if ((old.compact() && !newConfig.compact()) || (newConfig.encrypted() && !old.encrypted())) {
             replacements.abort();
         }
     }

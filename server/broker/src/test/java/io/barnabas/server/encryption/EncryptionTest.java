@@ -1,17 +1,26 @@
 package io.barnabas.server.encryption;
 
 import static io.barnabas.storage.log.RewrittenLogs.TP;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.ManualScheduler;
 import io.barnabas.storage.log.RewrittenLogs;
+import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +57,7 @@ class EncryptionTest {
 
     @Test
     void shouldNotReportALogAsEncryptedWhileItsMoveWritesAPlainCopy() {
-        logs.manager.createFutureLog(logs.log(), logs.log().logDir());
+        copy(logs.manager.createFutureLog(logs.log(), logs.log().logDir()), "plain");
         logs.encrypt(true);
         assertFalse(settles());
 
@@ -58,6 +67,33 @@ class EncryptionTest {
         logs.manager.createFutureLog(logs.log(), logs.log().logDir());
         logs.encrypt(true);
         assertTrue(settles());
+    }
+
+    private static void copy(UnifiedLog to, String value) {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        to.appendAsFollower(new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(to.logEndOffset())
+                .append(1_000, null, bytes)
+                .build());
+    }
+
+    @Test
+    void shouldWriteNoReadableRecordOnceItKnowsTheSetting() throws IOException {
+        // Given
+        UnifiedLog moved = logs.manager.createFutureLog(logs.log(), logs.log().logDir());
+        List<Runnable> writes = List.of(
+                () -> logs.append(1, "SECRET"), () -> copy(logs.log(), "SECRET"), () -> copy(moved, "SECRET"));
+
+        // When
+        logs.encrypt(true);
+
+        // Then
+        for (Runnable write : writes) {
+            assertEquals(Errors.KAFKA_STORAGE_ERROR, assertThrows(DiskFullException.class, write::run).error());
+        }
+        thread.periodic.forEach(Runnable::run);
+        writes.forEach(Runnable::run);
+        assertFalse(logs.isOnDisk("SECRET"));
     }
 
     @Test

@@ -146,12 +146,13 @@ final class CleanerManager {
         return mayBeCleaned(log) && !inProgress.contains(log) && !uncleanable.contains(log);
     }
 
-    /** Whether the log may still be cleaned: it is compacted, online, served, and not moving to another directory. */
+    /** Whether the log may still be cleaned: it is compacted, online, served, not waiting for its key, and not moving. */
     boolean mayBeCleaned(UnifiedLog log) {
         return log.config().compact()
                 && !log.logDir().isOffline()
                 // A segment that is made of those around a gap would hide it.
                 && !log.repair().hasGaps()
+                && !(log.config().encrypted() && log.encryption().masterKey().isEmpty())
                 && isServed(log)
                 && !isMoving(log.topicPartition());
     }
