@@ -21,12 +21,12 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -60,9 +60,10 @@ public final class Encryption {
     private final Map<UnifiedLog, LogConfig> settled = new ConcurrentHashMap<>();
 
     private final Map<UnifiedLog, Problem> problems = new ConcurrentHashMap<>();
-    private final Deque<UnifiedLog> queue = new ArrayDeque<>();
+    private final Set<UnifiedLog> queued = new HashSet<>();
     private volatile Supplier<MetadataImage> metadata = () -> MetadataImage.EMPTY;
     private long retriedNs;
+    private long followedNs;
 
     private record Problem(String sentence, long sinceNs) {}
 
@@ -76,6 +77,7 @@ public final class Encryption {
         this.strays = new StrayKeys(rewrites);
         this.keyCheck = new KeyCheck(rewrites, ring, strays);
         this.retriedNs = rewrites.time().nanoseconds() - RETRY_NS;
+        this.followedNs = retriedNs;
         upkeep.keys().use(ring);
         metrics.gauge(name("EncryptedLogs"), () -> logs.allLogs().stream()
                 .filter(log -> log.config().encrypted() && isSettled(log))
@@ -100,9 +102,14 @@ public final class Encryption {
     public void start() {
         // Without a master key, only logs that wait for an erasure or for room can be postponed.
         long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);
+        rewrites.setUrgentWork(() -> {
+            if (rewrites.time().nanoseconds() - followedNs >= TimeUnit.MILLISECONDS.toNanos(CHECK_MS)) {
+                followSettings();
+            }
+        });
         var unused = rewrites.thread()
                 .scheduleWithFixedDelay(
-                        this::check, ring.hasMasterKey() ? 0 : intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+                        () -> rewrites.runAlone(this::check), ring.hasMasterKey() ? 0 : intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
     /** Until then, nothing is decrypted. */
@@ -141,6 +148,13 @@ public final class Encryption {
             retry();
             retriedNs = rewrites.time().nanoseconds();
         }
+        followSettings();
+        unmark();
+    }
+
+    /** Also runs in the middle of the rewriting of a segment. */
+    private void followSettings() {
+        followedNs = rewrites.time().nanoseconds();
         if (ring.hasMasterKey()) {
             Predicate<UnifiedLog> isGone =
                     log -> logs.getLog(log.topicPartition()).orElse(null) != log
@@ -156,16 +170,16 @@ public final class Encryption {
                     .sorted(Comparator.comparing(UnifiedLog::topicPartition))
                     .filter(log -> attempt(log, log.encryption()::updateKey))
                     .toList();
-            if (queue.isEmpty() && queue.addAll(due)) {
-                deleteOldCopies(due);
-                rewrites.execute(this::step);
+            List<UnifiedLog> added = due.stream().filter(queued::add).toList();
+            if (!added.isEmpty()) {
+                rewrites.execute(0, () -> deleteOldCopies(added));
+                added.forEach(this::queueStep);
             }
             topicGauges.show(logs.allLogs().stream()
                     .filter(log -> log.config().encrypted())
                     .collect(Collectors.toMap(
                             log -> log.topicPartition().topic(), this::isSettled, Boolean::logicalAnd)));
         }
-        unmark();
     }
 
     /** They may be readable, or need an old master key. */
@@ -227,22 +241,28 @@ public final class Encryption {
         return problem != null && rewrites.time().nanoseconds() - problem.sinceNs() < RETRY_NS;
     }
 
-    private void step() {
-        UnifiedLog log = queue.remove();
+    private void queueStep(UnifiedLog log) {
+        rewrites.execute(log.size(), () -> step(log));
+    }
+
+    private void step(UnifiedLog log) {
+        boolean[] hasMore = {false};
         attempt(log, () -> {
             LogConfig config = log.config();
             if (isOrphan(log)) {
                 return;
             }
             if (rewrites.rewriter().recode(log)) {
-                queue.add(log);
+                hasMore[0] = true;
             } else if (!config.encrypted() || !upkeep.hasPlainCopy(log.topicPartition())) {
                 settled.put(log, config);
                 problems.remove(log);
             }
         });
-        if (!queue.isEmpty()) {
-            rewrites.execute(this::step);
+        if (hasMore[0]) {
+            queueStep(log);
+        } else {
+            queued.remove(log);
         }
     }
 

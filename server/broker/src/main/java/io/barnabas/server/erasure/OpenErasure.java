@@ -16,11 +16,11 @@ import io.barnabas.storage.log.cleaner.LogRewrites;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,10 @@ final class OpenErasure {
     private final LogRewrites rewrites;
     private final LogManager logs;
     private final Map<TopicPartition, LogErasure> byPartition = new ConcurrentHashMap<>();
-    private final AtomicInteger tasks = new AtomicInteger();
+    /** The partitions whose work is queued or runs. */
+    private final Set<TopicPartition> busy = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean sweeps;
     private volatile View view;
     private volatile boolean ended;
     private volatile long sweptFor = NOT_SWEPT;
@@ -141,8 +144,7 @@ final class OpenErasure {
      * @return whether nothing on this broker has a key, as far as the erasure stands now
      */
     boolean work(Runnable onWorked) {
-        boolean clean = tasks.get() == 0;
-        boolean idle = clean;
+        boolean clean = busy.isEmpty() && !sweeps;
         for (Map.Entry<TopicPartition, Long> each : view.ends().entrySet()) {
             TopicPartition partition = each.getKey();
             long end = each.getValue();
@@ -155,12 +157,13 @@ final class OpenErasure {
             } else {
                 long committed = replica ? end : 0;
                 clean &= of(partition).isProven(log, end, committed);
-                if (idle && of(partition).isDue(log, end, committed, rewrites.time())) {
-                    submit(() -> erase(log, end, () -> false), onWorked);
+                if (!busy.contains(partition) && of(partition).isDue(log, end, committed, rewrites.time())) {
+                    busy.add(partition);
+                    submit(log.size(), () -> erase(log, end, () -> false), () -> busy.remove(partition), onWorked);
                 }
             }
         }
-        if (idle && sweptFor == NOT_SWEPT) {
+        if (sweptFor == NOT_SWEPT) {
             sweep(BEFORE_RECEIPTS, onWorked);
             return false;
         }
@@ -171,8 +174,9 @@ final class OpenErasure {
 
     private boolean sweep(long stage, Runnable onWorked) {
         View now = view;
-        if (sweptFor != stage && rewrites.time().nanoseconds() - nextSweepNs >= 0) {
-            submit(() -> sweep(now, stage), onWorked);
+        if (!sweeps && sweptFor != stage && rewrites.time().nanoseconds() - nextSweepNs >= 0) {
+            sweeps = true;
+            submit(0, () -> sweep(now, stage), () -> sweeps = false, onWorked);
         }
         return sweptFor == stage;
     }
@@ -202,15 +206,14 @@ final class OpenErasure {
         }
     }
 
-    private void submit(PlatformFiles.Change work, Runnable onWorked) {
-        tasks.incrementAndGet();
-        rewrites.execute(() -> {
+    private void submit(long bytes, PlatformFiles.Change work, Runnable release, Runnable onWorked) {
+        rewrites.execute(bytes, () -> {
             try {
                 work.run();
             } catch (IOException | RuntimeException e) {
                 LOG.debug("Erasure {} continues later", id, e);
             } finally {
-                tasks.decrementAndGet();
+                release.run();
                 onWorked.run();
             }
         });

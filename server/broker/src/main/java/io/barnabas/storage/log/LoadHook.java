@@ -17,7 +17,7 @@ public interface LoadHook {
         public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
     };
 
-    /** Such a log is loaded after the others. */
+    /** Such a log is loaded after those that have less to read. */
     boolean hasWork(TopicPartition partition);
 
     /** Whether a log of this topic that was no replica for some time may have records that the replicas have erased. */

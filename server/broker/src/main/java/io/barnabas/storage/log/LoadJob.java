@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
 final class LoadJob {
     /**
      * The order of logs that take long to read: first those that are requested, then the coordinators' topics, on which
-     * many groups and transactions depend, then the shortest ones.
+     * many groups and transactions depend, then the shortest ones. A log that must be erased counts with its whole size,
+     * and never as requested: it may take hours.
      */
-    static final Comparator<LoadJob> ORDER = Comparator.comparing((LoadJob job) -> !job.wanted)
+    static final Comparator<LoadJob> ORDER = Comparator.comparing((LoadJob job) -> !job.wanted || job.hasWork)
             .thenComparing(job -> !job.isInternal())
             .thenComparingLong(job -> job.unflushedBytes)
             .thenComparing(job -> job.topicPartition.topic())
@@ -41,6 +42,7 @@ final class LoadJob {
     /** Change only while the job is in no queue. */
     private boolean wanted;
 
+    private boolean hasWork;
     private long unflushedBytes;
     private LogLoader loader;
     private boolean loaded;
@@ -88,8 +90,9 @@ final class LoadJob {
             if (loader == null) {
                 loader = loaders.loader(this);
                 loader.begin();
-                unflushedBytes = hook.hasWork(topicPartition) ? Long.MAX_VALUE : loader.unflushedBytes();
-                if (unflushedBytes > longBytes) {
+                hasWork = hook.hasWork(topicPartition);
+                unflushedBytes = loader.unflushedBytes() + (hasWork ? loader.sizeInBytes() : 0);
+                if ((hasWork ? Long.MAX_VALUE : unflushedBytes) > longBytes) {
                     return null;
                 }
             }

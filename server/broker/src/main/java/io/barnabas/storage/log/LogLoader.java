@@ -138,6 +138,10 @@ final class LogLoader {
         return recovery.unflushedBytes();
     }
 
+    long sizeInBytes() {
+        return segments.sizeInBytes();
+    }
+
     /**
      * Recovers the log if necessary, and creates the log object.
      *

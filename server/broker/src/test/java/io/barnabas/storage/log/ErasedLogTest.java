@@ -4,11 +4,13 @@ import static io.barnabas.storage.log.RewrittenLogs.TP;
 import static io.barnabas.storage.log.RewrittenLogs.batch;
 import static io.barnabas.storage.log.RewrittenLogs.with;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.Compression;
@@ -23,6 +25,7 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
+import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.validation.AppendOrigin;
@@ -33,7 +36,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -313,6 +318,64 @@ class ErasedLogTest {
 
         assertEquals(40, found);
         assertTrue(parts > 3);
+    }
+
+    private UnifiedLog small() {
+        UnifiedLog small = logs.manager.getOrCreateLog(new TopicPartition("small", 0), Optional.empty());
+        small.appendAsLeader(batch(Compression.NONE, "alice").build(), 0, AppendContext.CLIENT);
+        return small;
+    }
+
+    @Test
+    void shouldPauseTheWorkOnALogForThatOnAMuchSmallerOne() {
+        // Given
+        logs.append(40, "alice");
+        ManualScheduler thread = new ManualScheduler();
+        LogRewrites rewrites = new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM);
+        List<String> events = new ArrayList<>();
+        BiConsumer<UnifiedLog, String> submit = (log, name) -> rewrites.execute(log.size(), () -> {
+            assertDoesNotThrow(() -> erase(log, Long.MAX_VALUE));
+            events.add(name);
+        });
+        submit.accept(logs.log(), "large");
+        submit.accept(logs.log(), "large again");
+        UnifiedLog small = small();
+        rewrites.setUrgentWork(() -> {
+            if (removed > 0 && events.isEmpty()) {
+                events.add("arrival");
+                submit.accept(small, "small");
+            }
+        });
+
+        // When
+        thread.runAll();
+
+        // Then
+        assertEquals(List.of("arrival", "small", "large", "large again"), events);
+        assertEquals(41, removed);
+    }
+
+    @Test
+    void shouldEraseTheSmallestLogFirstAtTheStart() throws IOException {
+        logs.append(40, "alice");
+        small();
+        logs.close();
+        List<String> order = new CopyOnWriteArrayList<>();
+        logs.hook = new LoadHook() {
+            @Override
+            public boolean hasWork(TopicPartition partition) {
+                return true;
+            }
+
+            @Override
+            public void prepare(UnifiedLog log, BooleanSupplier cancelled) {
+                order.add(log.topicPartition().topic());
+            }
+        };
+
+        logs.start();
+
+        assertEquals(List.of("small", "orders"), order);
     }
 
     @Test

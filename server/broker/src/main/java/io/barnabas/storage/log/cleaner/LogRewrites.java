@@ -11,12 +11,27 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param thread one thread, which waits for the disk, the throttle and the master key. Its owner shuts it down
  */
 public record LogRewrites(LogManager logs, SegmentRewriter rewriter, ScheduledExecutorService thread, Time time) {
-    /** Does nothing when the broker stops. */
-    public void execute(Runnable task) {
+    /**
+     * Queues work, which may interrupt that on a larger log. Does nothing when the broker stops.
+     *
+     * @param bytes the size of its log; 0 for work that is short
+     */
+    public void execute(long bytes, Runnable task) {
         try {
-            thread.execute(task);
+            rewriter.queue().add(bytes, task);
+            thread.execute(rewriter.queue()::runOldest);
         } catch (RejectedExecutionException e) {
             // The next start finds the work again.
         }
+    }
+
+    /** Sets work that runs before each read of a rewrite on that thread. It must be short, and must not wait for the log manager. */
+    public void setUrgentWork(Runnable work) {
+        rewriter.queue().setUrgentWork(work);
+    }
+
+    /** Runs work that may hold locks which other tasks need, so that only the urgent work interrupts it. Call it on that thread. */
+    public void runAlone(Runnable work) {
+        rewriter.queue().run(work, false);
     }
 }

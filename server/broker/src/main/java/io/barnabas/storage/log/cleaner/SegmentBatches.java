@@ -17,6 +17,7 @@ final class SegmentBatches {
 
     private final int bufferSize;
     private final CleaningGuard guard;
+    private final Runnable beforeRead;
     private ByteBuffer buffer;
 
     /** Processes one batch, which is valid during the call only. */
@@ -28,6 +29,11 @@ final class SegmentBatches {
 
     /** @param guard checked before each read and notified of the bytes read */
     SegmentBatches(int bufferSize, CleaningGuard guard) {
+        this(bufferSize, guard, () -> {});
+    }
+
+    SegmentBatches(int bufferSize, CleaningGuard guard, Runnable beforeRead) {
+        this.beforeRead = beforeRead;
         this.bufferSize = bufferSize;
         this.guard = guard;
         this.buffer = ByteBuffer.allocate(bufferSize);
@@ -51,6 +57,7 @@ final class SegmentBatches {
         FileRecords records = segment.records();
         int position = fromPosition;
         while (position < records.sizeInBytes()) {
+            beforeRead.run();
             guard.throwIfAborted();
             MemoryRecords read = read(segment, records, position);
             for (RecordBatch batch : read.batches()) {

@@ -34,6 +34,7 @@ public final class SegmentRewriter implements AutoCloseable {
     private static final int IO_BYTES = 256 * 1024;
 
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final RewriteQueue queue = new RewriteQueue();
     private final Throttler throttler;
 
     /**
@@ -54,6 +55,10 @@ public final class SegmentRewriter implements AutoCloseable {
 
     public SegmentRewriter(double bytesPerSecond, Time time) {
         this.throttler = new Throttler(bytesPerSecond, time, this::pause);
+    }
+
+    RewriteQueue queue() {
+        return queue;
     }
 
     /** Follows {@code log.cleaner.io.max.bytes.per.second}. */
@@ -160,9 +165,10 @@ public final class SegmentRewriter implements AutoCloseable {
         Pass(UnifiedLog log, SegmentReplacement replacement, BooleanSupplier cancelled) {
             this.log = log;
             this.replacement = replacement;
+            long logBytes = log.size();
             this.guard =
                     new CleaningGuard(replacement, () -> closed.getCount() == 0 || cancelled.getAsBoolean(), throttler);
-            this.batches = new SegmentBatches(IO_BYTES, guard);
+            this.batches = new SegmentBatches(IO_BYTES, guard, () -> queue.giveWay(logBytes));
         }
 
         /** Returns the bytes in which it has found no key. */

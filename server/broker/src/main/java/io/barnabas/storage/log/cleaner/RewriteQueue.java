@@ -1,0 +1,77 @@
+package io.barnabas.storage.log.cleaner;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Queue;
+
+/**
+ * The work of the rewriter's thread, oldest first. A running task gives way to those on logs of at most half its size: it runs them
+ * between two of its reads. So no task waits for one that is much longer. The halving bounds the tasks that have begun, and with them the
+ * buffers and the unfinished copies on the disk.
+ */
+final class RewriteQueue {
+    private record Task(long bytes, Runnable work) {}
+
+    private final Queue<Task> waiting = new ArrayDeque<>();
+    private volatile Runnable urgentWork = () -> {};
+    /** The rewriter's thread while it works. Logs that are being loaded are erased on other threads. */
+    private volatile Thread worker;
+
+    private boolean givesWay;
+
+    /** Thread-safe. */
+    synchronized void add(long bytes, Runnable work) {
+        waiting.add(new Task(bytes, work));
+    }
+
+    void setUrgentWork(Runnable work) {
+        urgentWork = work;
+    }
+
+    /** Does nothing if all tasks have run within others. */
+    void runOldest() {
+        Task task = takeOldest();
+        if (task != null) {
+            run(task.work(), true);
+        }
+    }
+
+    /** @param mayGiveWay false if only the urgent work may interrupt it */
+    void run(Runnable work, boolean mayGiveWay) {
+        worker = Thread.currentThread();
+        givesWay = mayGiveWay;
+        try {
+            work.run();
+        } finally {
+            worker = null;
+        }
+    }
+
+    /** Called before each read of a log with this size, without its lock. */
+    void giveWay(long bytes) {
+        if (worker != Thread.currentThread()) {
+            return;
+        }
+        urgentWork.run();
+        while (givesWay) {
+            Task task = takeSmallest(bytes / 2);
+            if (task == null) {
+                return;
+            }
+            task.work().run();
+        }
+    }
+
+    private synchronized Task takeOldest() {
+        return waiting.poll();
+    }
+
+    private synchronized Task takeSmallest(long maxBytes) {
+        Task smallest = waiting.stream()
+                .filter(task -> task.bytes() <= maxBytes)
+                .min(Comparator.comparingLong(Task::bytes))
+                .orElse(null);
+        waiting.remove(smallest);
+        return smallest;
+    }
+}
