@@ -109,7 +109,10 @@ public final class Encryption {
         });
         var unused = rewrites.thread()
                 .scheduleWithFixedDelay(
-                        () -> rewrites.runAlone(this::check), ring.hasMasterKey() ? 0 : intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+                        () -> rewrites.runAlone(this::check),
+                        ring.hasMasterKey() ? 0 : intervalMs,
+                        intervalMs,
+                        TimeUnit.MILLISECONDS);
     }
 
     /** Until then, nothing is decrypted. */

@@ -84,7 +84,11 @@ final class LogErasure {
             problem = "";
             LOG.info("Erasure {} has removed {} records from {}", id, removed.get(), log.directory());
             if (erased.left() != null) {
-                LOG.warn("Erasure {} gets no receipt for {}. {}", id, log.directory(), erased.left().sentence());
+                LOG.warn(
+                        "Erasure {} gets no receipt for {}. {}",
+                        id,
+                        log.directory(),
+                        erased.left().sentence());
             }
         } catch (ReplacementAbortedException e) {
             throw e;

@@ -43,7 +43,8 @@ public record PartitionRead(Errors error, LogReadInfo info, int preferredReadRep
 
     /** Whether the fetcher should get a response at once, even without records. */
     boolean isUrgent() {
-        return !isExpectedSoon && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere() || endsEarly());
+        return !isExpectedSoon
+                && (error != Errors.NONE || info.divergingEpoch() != null || isElsewhere() || endsEarly());
     }
 
     /** The same, but without records if they are one empty batch. */

@@ -86,7 +86,8 @@ final class EmptyBatches {
         FileBatchCursor cursor = records.batches(0);
         int firstEmpty = -1;
         try {
-            while (cursor.next() && (firstEmpty >= 0 || mayFollow(cursor.header().lastOffset()))) {
+            while (cursor.next()
+                    && (firstEmpty >= 0 || mayFollow(cursor.header().lastOffset()))) {
                 if (cursor.header().count() != 0) {
                     firstEmpty = -1;
                 } else if (cursor.position() == 0) {
@@ -105,9 +106,6 @@ final class EmptyBatches {
 
     private static FetchDataInfo upTo(FetchDataInfo read, FileRecords records, int size, Cut cut) {
         return new FetchDataInfo(
-                new FileRecords(records.channel(), records.position(), size),
-                false,
-                read.abortedTransactions(),
-                cut);
+                new FileRecords(records.channel(), records.position(), size), false, read.abortedTransactions(), cut);
     }
 }

@@ -46,7 +46,8 @@ final class LogReader {
         if (startOffset >= limit.messageOffset()) {
             return empty(abortedTxns);
         }
-        boolean hidesEmpty = isolation != FetchIsolation.LOG_END && log.emptyBatches().mayFollow(startOffset);
+        boolean hidesEmpty =
+                isolation != FetchIsolation.LOG_END && log.emptyBatches().mayFollow(startOffset);
         long from = startOffset;
         if (hidesEmpty) {
             from = log.emptyBatches().skip(startOffset, limit.messageOffset());

@@ -81,15 +81,17 @@ class EncryptionTest {
     void shouldWriteNoReadableRecordOnceItKnowsTheSetting() throws IOException {
         // Given
         UnifiedLog moved = logs.manager.createFutureLog(logs.log(), logs.log().logDir());
-        List<Runnable> writes = List.of(
-                () -> logs.append(1, "SECRET"), () -> copy(logs.log(), "SECRET"), () -> copy(moved, "SECRET"));
+        List<Runnable> writes =
+                List.of(() -> logs.append(1, "SECRET"), () -> copy(logs.log(), "SECRET"), () -> copy(moved, "SECRET"));
 
         // When
         logs.encrypt(true);
 
         // Then
         for (Runnable write : writes) {
-            assertEquals(Errors.KAFKA_STORAGE_ERROR, assertThrows(DiskFullException.class, write::run).error());
+            assertEquals(
+                    Errors.KAFKA_STORAGE_ERROR,
+                    assertThrows(DiskFullException.class, write::run).error());
         }
         thread.periodic.forEach(Runnable::run);
         writes.forEach(Runnable::run);

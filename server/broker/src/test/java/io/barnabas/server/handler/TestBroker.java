@@ -115,7 +115,7 @@ public final class TestBroker implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
     final BrokerFeatures features;
     private final ExecutorService controllerThread = Executors.newSingleThreadExecutor();
-    private final LogManager logManager;
+    final LogManager logManager;
     private final LogManagerLogs logs;
     private final SocketServer socketServer;
 

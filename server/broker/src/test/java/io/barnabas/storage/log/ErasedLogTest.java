@@ -153,7 +153,9 @@ class ErasedLogTest {
     }
 
     private List<Long> offsetsOfBatches() throws IOException {
-        return logs.batches(FetchIsolation.LOG_END).stream().map(RecordBatch::baseOffset).toList();
+        return logs.batches(FetchIsolation.LOG_END).stream()
+                .map(RecordBatch::baseOffset)
+                .toList();
     }
 
     private void useOneSegment() throws IOException {
@@ -212,7 +214,8 @@ class ErasedLogTest {
         List<List<Long>> responses = new ArrayList<>();
         for (long position = 0; position < log.logEndOffset() && responses.size() < 100; ) {
             List<Long> offsets = new ArrayList<>();
-            for (RecordBatch batch : LogFixture.memory(log.read(position, 100_000, isolation, true)).batches()) {
+            for (RecordBatch batch : LogFixture.memory(log.read(position, 100_000, isolation, true))
+                    .batches()) {
                 offsets.add(batch.count() == 0 ? -batch.baseOffset() : batch.baseOffset());
                 position = batch.nextOffset();
             }

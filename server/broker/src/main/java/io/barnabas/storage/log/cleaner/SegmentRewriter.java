@@ -124,7 +124,8 @@ public final class SegmentRewriter implements AutoCloseable {
                 FileBatchCursor cursor = segment.translateOffset(fromOffset);
                 for (; cursor != null; cursor = cursor.next() ? cursor : null) {
                     new SegmentScan(segment)
-                            .throwIfLargeAndDamaged(cursor.position(), cursor.header().sizeInBytes());
+                            .throwIfLargeAndDamaged(
+                                    cursor.position(), cursor.header().sizeInBytes());
                     RecordBatch batch = cursor.load(Integer.MAX_VALUE);
                     eraser.inspect(batch);
                     readBytes += batch.sizeInBytes();
@@ -240,7 +241,8 @@ public final class SegmentRewriter implements AutoCloseable {
                         || batch.lastOffset() < batch.headerOffset()
                         || batch.lastOffset() >= end
                         || (!batch.isValid()
-                                && batch.maxTimestamp() > segment.maxTimestampSoFar().timestamp())) {
+                                && batch.maxTimestamp()
+                                        > segment.maxTimestampSoFar().timestamp())) {
                     throw new CorruptRecordException("The header of a batch in " + segment.logFile() + " is damaged");
                 }
                 nextOffset = batch.nextOffset();

@@ -1,0 +1,87 @@
+package io.barnabas.server.handler;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.ProduceRequestData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.KeyHashes;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.Records;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Fetch and ShareFetch on a log whose batches 1, 2, 4 and 5 are empty after an erasure. */
+class ErasedFetchTest extends ShareDeliveryFixture {
+    private static final int FOREVER_MS = 3_600_000;
+
+    @BeforeEach
+    void erase() throws IOException {
+        long producerId = 0;
+        for (String each : "axxbxx".split("")) {
+            var topic = new ProduceRequestData.TopicProduceData().setName("t");
+            topic.partitionData()
+                    .add(new ProduceRequestData.PartitionProduceData()
+                            .setRecords(new RecordBatchBuilder(Compression.NONE)
+                                    .producerState(producerId++, (short) 0, 0)
+                                    .append(System.currentTimeMillis(), each.getBytes(UTF_8), new byte[1])
+                                    .build()));
+            ProduceRequestData request =
+                    new ProduceRequestData().setAcks((short) -1).setTimeoutMs(FOREVER_MS);
+            request.topicData().add(topic);
+            ask(ApiKeys.PRODUCE, 9, request);
+        }
+        UnifiedLog log = broker.logManager.getLog(new TopicPartition("t", 0)).orElseThrow();
+        KeyHashes keys = KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("x".getBytes(UTF_8)));
+        new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM).erase(log, keys, 6, () -> false, count -> {});
+    }
+
+    private FakeContext ask(ApiKeys api, int version, ApiMessage request) {
+        return new FakeContext(api, version)
+                .handledBy(broker.handlers.forId(api.id), request)
+                .awaited();
+    }
+
+    private Records fetch(int version, long offset, int maxWaitMs) {
+        var topic = new FetchRequestData.FetchTopic().setTopic("t");
+        topic.partitions()
+                .add(new FetchRequestData.FetchPartition()
+                        .setFetchOffset(offset)
+                        .setPartitionMaxBytes(100_000));
+        FetchRequestData request = new FetchRequestData().setMinBytes(10_000).setMaxWaitMs(maxWaitMs);
+        request.topics().add(topic);
+        FetchResponseData response = ask(ApiKeys.FETCH, version, request).response();
+        var partition = response.responses().get(0).partitions().get(0);
+        assertEquals(0, partition.errorCode());
+        return partition.records();
+    }
+
+    @Test
+    void shouldNotWaitForMoreBytesBeforeEmptyBatches() {
+        assertEquals(fetch(11, 3, 0).sizeInBytes(), fetch(11, 0, FOREVER_MS).sizeInBytes());
+    }
+
+    @Test
+    void shouldSendTheLastEmptyBatchExceptToKafkaGo() {
+        assertEquals(RecordBatch.RECORD_BATCH_OVERHEAD, fetch(11, 4, 0).sizeInBytes());
+        assertEquals(0, fetch(10, 4, 0).sizeInBytes());
+    }
+
+    @Test
+    void shouldDeliverToAShareGroupOnBothSidesOfEmptyBatches() {
+        assertEquals("0-0x1", a.fetch(10));
+        assertEquals("3-3x1", a.fetch(10));
+        assertEquals("", a.fetch(10));
+    }
+}
