@@ -184,13 +184,14 @@ class OpenErasureTest {
         logs.close();
         Path first = logs.root.resolve("orders-0/00000000000000000000.log");
         byte[] entries = new byte[68];
-        Arrays.fill(entries, (byte) 0x7f);
+        Arrays.fill(entries, (byte) 0xff);
         Files.write(first.resolveSibling("00000000000000000000.txnindex"), entries);
         logs.start();
         erasure.update(progress(33, BROKER));
 
         erasure.eraseAtStart(logs.log(), () -> false);
 
+        assertTrue(round().problem().contains("cannot be rewritten"));
         Files.write(first, new byte[0]);
         assertFalse(logs.isOnDisk("alice"));
     }
