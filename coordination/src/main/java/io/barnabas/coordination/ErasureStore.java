@@ -75,13 +75,16 @@ public interface ErasureStore {
     /** Empty if there is no such erasure. */
     CompletableFuture<Optional<Progress>> read(Uuid id);
 
-    /** The open erasures, and the last thousand that have ended; the oldest first. */
+    /** An erasure {@link Erasure#withoutPartitions without its partitions}, for one read. Empty if there is none. */
+    CompletableFuture<Optional<Erasure>> summary(Uuid id);
+
+    /** The summaries of the open erasures, and of the last thousand of each user that have ended; the oldest first. */
     CompletableFuture<List<Erasure>> all();
 
     /** The topics as they are now, without end offsets. It fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. */
     CompletableFuture<List<Erasure.Topic>> topics(Set<String> names);
 
-    /** Stores a new erasure. It fails with INVALID_REQUEST if too many are open, or if the id is that of another one. */
+    /** Stores a new erasure. It fails with INVALID_REQUEST if its user has too many open ones, or if the id is that of another one. */
     CompletableFuture<Void> create(Erasure erasure, KeyHashes keys);
 
     /** An offset that a partition's leader has told in this epoch. */

@@ -94,6 +94,14 @@ public record Erasure(
         return new Erasure(id, principal, keys, fixed, state, createdMs, endedMs);
     }
 
+    /** The same without end offsets, which can be thousands. */
+    public Erasure withoutPartitions() {
+        List<Topic> bare = topics.stream()
+                .map(topic -> new Topic(topic.name(), topic.id(), List.of()))
+                .toList();
+        return new Erasure(id, principal, keys, bare, state, createdMs, endedMs);
+    }
+
     public Erasure ended(State how, long nowMs) {
         return new Erasure(id, principal, keys, topics, how, createdMs, nowMs);
     }

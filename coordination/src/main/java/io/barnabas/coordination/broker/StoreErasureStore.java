@@ -33,6 +33,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,12 +42,22 @@ import org.slf4j.LoggerFactory;
 /** {@link ErasureZNode} in the store. A cluster that has never erased anything has none of these nodes. */
 public final class StoreErasureStore implements ErasureStore {
     private static final Logger LOG = LoggerFactory.getLogger(StoreErasureStore.class);
-    private static final int MAX_OPEN = 100;
-    private static final int MAX_ENDED = 1_000;
+    /** A user gets at most half of the room that the others leave. */
+    private static final int MAX_OPEN = 200;
+
+    private static final int MAX_ENDED_PER_USER = 1_000;
+    private static final int MAX_ENDED = 5_000;
     // Any version: it only tells the watchers to look.
     private static final Write NOTIFICATION = Write.setData(ErasureZNode.OPEN, null, MetadataStore.ANY_VERSION);
 
     private final MetadataStore store;
+
+    /** They never change, so each is read once. */
+    private final Map<Uuid, Erasure> ended = new ConcurrentHashMap<>();
+
+    /** The users whose request is being stored. Concurrent requests of one user would all pass the limit. */
+    private final Set<String> creating = ConcurrentHashMap.newKeySet();
+
     private volatile Runnable listener = () -> {};
     private final Watch watch = path -> listener.run();
 
@@ -61,8 +73,15 @@ public final class StoreErasureStore implements ErasureStore {
     @Override
     public CompletableFuture<List<Uuid>> open() {
         return store.exists(ErasureZNode.OPEN, watch)
-                .thenCompose(
-                        stat -> stat.isEmpty() ? CompletableFuture.completedFuture(List.of()) : ids(ErasureZNode.OPEN));
+                .thenCompose(stat -> stat.isEmpty() ? CompletableFuture.completedFuture(List.of()) : openIds());
+    }
+
+    private CompletableFuture<List<Uuid>> openIds() {
+        return ids(ErasureZNode.OPEN).thenApply(ids -> {
+            // A client can use the id of a pruned erasure again.
+            ids.forEach(ended::remove);
+            return ids;
+        });
     }
 
     private CompletableFuture<List<Uuid>> ids(String parent) {
@@ -148,15 +167,35 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     @Override
+    public CompletableFuture<Optional<Erasure>> summary(Uuid id) {
+        return Futures.optional(store.get(ErasureZNode.path(id)))
+                .thenApply(found -> found.flatMap(node -> Unreadable.skip(
+                        () -> ErasureZNode.decode(id, node.data()).withoutPartitions())));
+    }
+
+    private CompletableFuture<List<Erasure>> summaries(List<Uuid> ids) {
+        return Futures.values(ids.stream()
+                        .map(id -> Optional.ofNullable(ended.get(id))
+                                .map(known -> CompletableFuture.completedFuture(Optional.of(known)))
+                                .orElseGet(() -> summary(id)))
+                        .toList())
+                .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
+    }
+
+    @Override
     public CompletableFuture<List<Erasure>> all() {
-        return ids(ErasureZNode.REQUESTS)
-                .thenCompose(ids -> nodes(ids.stream().map(ErasureZNode::path).toList())
-                        .thenApply(nodes -> ids.stream()
-                                .flatMap(id -> Optional.ofNullable(nodes.get(ErasureZNode.path(id)))
-                                        .flatMap(node -> Unreadable.skip(() -> ErasureZNode.decode(id, node.data())))
-                                        .stream())
-                                .sorted(Comparator.comparingLong(Erasure::createdMs))
-                                .toList()));
+        return openIds()
+                .thenCompose(open -> ids(ErasureZNode.REQUESTS))
+                .thenCompose(this::summaries)
+                .thenApply(all -> {
+                    ended.keySet().retainAll(all.stream().map(Erasure::id).collect(Collectors.toSet()));
+                    all.stream()
+                            .filter(each -> each.state() != Erasure.State.OPEN)
+                            .forEach(each -> ended.put(each.id(), each));
+                    return all.stream()
+                            .sorted(Comparator.comparingLong(Erasure::createdMs))
+                            .toList();
+                });
     }
 
     @Override
@@ -180,15 +219,15 @@ public final class StoreErasureStore implements ErasureStore {
     @Override
     public CompletableFuture<Void> create(Erasure erasure, KeyHashes keys) {
         Uuid id = erasure.id();
+        if (!creating.add(erasure.principal())) {
+            return CompletableFuture.failedFuture(
+                    new ApiException(Errors.REQUEST_TIMED_OUT, "Another erasure of this user is being stored."));
+        }
         return Futures.createMissing(store, ErasureZNode.FOLDERS)
-                .thenCompose(nothing -> ids(ErasureZNode.OPEN))
+                .thenCompose(nothing -> openIds())
+                .thenCompose(this::summaries)
                 .thenCompose(open -> {
-                    if (open.size() >= MAX_OPEN && !open.contains(id)) {
-                        throw new ApiException(
-                                Errors.INVALID_REQUEST,
-                                MAX_OPEN
-                                        + " erasures are open. Bring their absent replicas back, or abandon some: see kafka-erase.sh --status.");
-                    }
+                    throwIfTooMany(erasure, open);
                     return Futures.orElse(
                             store.multi(List.of(
                                     Write.create(ErasureZNode.path(id), ErasureZNode.encode(erasure)),
@@ -197,8 +236,22 @@ public final class StoreErasureStore implements ErasureStore {
                             Code.NODE_EXISTS,
                             List.of());
                 })
+                .whenComplete((results, thrown) -> creating.remove(erasure.principal()))
                 .thenCompose(
                         results -> results.isEmpty() ? throwIfOther(erasure) : CompletableFuture.completedFuture(null));
+    }
+
+    private static void throwIfTooMany(Erasure next, List<Erasure> open) {
+        long own = open.stream()
+                .filter(each -> each.principal().equals(next.principal()))
+                .count();
+        if (own >= MAX_OPEN - open.size()
+                && open.stream().noneMatch(each -> each.id().equals(next.id()))) {
+            throw new ApiException(
+                    Errors.INVALID_REQUEST,
+                    "Too many erasures are open: " + own + " of yours, and " + open.size()
+                            + " in all. Bring their absent replicas back, or abandon some: see kafka-erase.sh --status.");
+        }
     }
 
     /** A client repeats a request whose answer it has lost. */
@@ -288,21 +341,29 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     private CompletableFuture<Void> prune() {
-        return children(ErasureZNode.REQUESTS)
-                .thenCompose(names -> names.size() > MAX_ENDED ? all() : CompletableFuture.completedFuture(List.of()))
-                .thenCompose(all -> {
-                    List<Erasure> ended = all.stream()
-                            .filter(each -> each.state() != Erasure.State.OPEN)
-                            .toList();
-                    return Futures.all(ended.stream()
-                            .limit(Math.max(0, ended.size() - MAX_ENDED))
-                            .map(this::delete)
-                            .toList());
-                });
+        return all().thenCompose(all ->
+                Futures.all(surplus(all).stream().map(this::delete).toList()));
     }
 
-    private CompletableFuture<?> delete(Erasure ended) {
-        String path = ErasureZNode.path(ended.id());
+    /** The oldest ended erasures of the users who have the most, as far as they exceed a limit. */
+    private static List<Erasure> surplus(List<Erasure> all) {
+        Map<String, List<Erasure>> byUser = all.stream()
+                .filter(each -> each.state() != Erasure.State.OPEN)
+                .collect(Collectors.groupingBy(
+                        Erasure::principal, TreeMap::new, Collectors.toCollection(ArrayList::new)));
+        List<Erasure> surplus = new ArrayList<>();
+        for (int total = byUser.values().stream().mapToInt(List::size).sum(); total > MAX_ENDED_PER_USER; total--) {
+            List<Erasure> most = Collections.max(byUser.values(), Comparator.comparingInt(List::size));
+            if (most.size() <= MAX_ENDED_PER_USER && total <= MAX_ENDED) {
+                break;
+            }
+            surplus.add(most.remove(0));
+        }
+        return surplus;
+    }
+
+    private CompletableFuture<?> delete(Erasure old) {
+        String path = ErasureZNode.path(old.id());
         return children(path)
                 .thenCompose(names ->
                         store.multi(Stream.concat(names.stream().map(name -> path + "/" + name), Stream.of(path))

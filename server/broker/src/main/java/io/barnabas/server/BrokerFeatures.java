@@ -417,6 +417,7 @@ public final class BrokerFeatures {
                 "the erasures",
                 services -> ErasureHandlers.of(
                         new ErasureRequests(erasures, ports.logServices().rewrites()),
+                        metadataCache,
                         services.conversions(),
                         new Loop(ports.executors().scheduler(), ports.time())),
                 services -> erasures.start(metadataCache, brokerClient(endPoints, "erasure"), ports.coordination()),

@@ -113,30 +113,39 @@ public final class ErasureRequests {
                 });
     }
 
-    /** Empty if there is no such erasure. */
-    public CompletableFuture<Optional<Progress>> find(Uuid id) {
-        return store.read(id);
+    /** Reads no receipts. Empty if there is no such erasure. */
+    public CompletableFuture<Optional<Erasure>> find(Uuid id) {
+        return store.summary(id);
     }
 
     /** Does nothing if the erasure has ended. */
-    public CompletableFuture<Void> abandon(Progress seen, String principal) {
-        if (seen.erasure().state() != Erasure.State.OPEN) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return store.end(seen, Erasure.State.ABANDONED, rewrites.time().milliseconds())
-                .thenRun(() -> LOG.warn(
-                        "{} has abandoned erasure {}", principal, seen.erasure().id()));
+    public CompletableFuture<Void> abandon(Erasure erasure, String principal) {
+        return read(erasure).thenCompose(found -> found.filter(
+                        seen -> seen.erasure().state() == Erasure.State.OPEN)
+                .map(seen -> store.end(
+                                seen, Erasure.State.ABANDONED, rewrites.time().milliseconds())
+                        .thenRun(() -> LOG.warn("{} has abandoned erasure {}", principal, erasure.id())))
+                .orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 
-    /** @param id zero for all erasures, without their replicas */
-    public CompletableFuture<List<DescribedErasure>> describe(Uuid id) {
-        return id.equals(Uuid.ZERO_UUID)
-                ? store.all()
-                        .thenApply(all ->
-                                all.stream().map(ErasureRequests::describe).toList())
-                : store.read(id).thenApply(found -> found.stream()
-                        .map(progress -> describe(progress.erasure()).setReplicas(replicas(progress)))
-                        .toList());
+    /** Describes all erasures, without their replicas. */
+    public CompletableFuture<List<DescribedErasure>> describeAll() {
+        return store.all()
+                .thenApply(all -> all.stream().map(ErasureRequests::describe).toList());
+    }
+
+    /** Describes an erasure with its replicas, if it still exists. */
+    public CompletableFuture<List<DescribedErasure>> describeReplicas(Erasure erasure) {
+        return read(erasure).thenApply(found -> found.stream()
+                .map(progress -> describe(progress.erasure()).setReplicas(replicas(progress)))
+                .toList());
+    }
+
+    /** Clients choose the ids, so one that was pruned may belong to other topics by now. */
+    private CompletableFuture<Optional<Progress>> read(Erasure authorized) {
+        return store.read(authorized.id())
+                .thenApply(
+                        found -> found.filter(now -> now.erasure().topicNames().equals(authorized.topicNames())));
     }
 
     private static DescribedErasure describe(Erasure erasure) {

@@ -8,6 +8,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.DescribeErasuresRequestData;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.ListGroupsRequestData;
@@ -186,6 +187,25 @@ class PermissionMatrixTest {
         FakeContext context = askAs(client, api, request);
 
         assertEquals(expected, context.failure == null ? Errors.NONE : ((ApiException) context.failure).error());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster_All, false", "topic_Describe, true", "topic_Delete, true"})
+    void shouldReadErasuresOnlyForAClientThatMaySeeATopic(String client, boolean reads) {
+        Uuid id = new Uuid(1, 1);
+        for (ApiMessage request : List.of(
+                new DescribeErasuresRequestData(),
+                new DescribeErasuresRequestData().setId(id),
+                new EraseRecordsRequestData().setId(id).setAbandon(true))) {
+            long before = broker.erasureServer.requests();
+
+            askAs(
+                    client,
+                    request instanceof EraseRecordsRequestData ? ApiKeys.ERASE_RECORDS : ApiKeys.DESCRIBE_ERASURES,
+                    request);
+
+            assertEquals(reads, broker.erasureServer.requests() > before, request::toString);
+        }
     }
 
     private static FakeContext askAs(String client, ApiKeys api, ApiMessage request) {

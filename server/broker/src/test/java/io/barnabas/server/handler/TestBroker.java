@@ -80,6 +80,7 @@ public final class TestBroker implements AutoCloseable {
     public final ReplicaManager replicaManager;
     public final GroupCoordinator groupCoordinator;
     final FetchSessionCache sessionCache;
+    final InMemoryMetadataServer erasureServer = new InMemoryMetadataServer(Runnable::run, () -> 0);
     public final RequestHandlers handlers;
     /** Says yes to every question at once. */
     public volatile TransactionVerifier verifierInUse = (transactionalId, producerId, epoch, partitions, done) -> {
@@ -215,7 +216,7 @@ public final class TestBroker implements AutoCloseable {
                         new LogRewrites(
                                 logManager, new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM), scheduler, Time.SYSTEM),
                         Keyring.WITHOUT_MASTER_KEY,
-                        new StoreErasureStore(new InMemoryMetadataServer(Runnable::run, () -> 0).connect()),
+                        new StoreErasureStore(erasureServer.connect()),
                         scheduler,
                         new Metrics()),
                 new BrokerExecutors(
