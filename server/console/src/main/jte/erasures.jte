@@ -24,7 +24,7 @@
       <p>There is no erasure in the topics that you may describe. <code>bin/kafka-erase.sh</code> removes all records with a key from every replica.</p>
     @else
       <table>
-        <thead><tr><th>Id</th><th>State</th><th>Topics</th><th class="number">Keys</th><th>Requested by</th><th>Requested</th><th class="number">Ended after</th></tr></thead>
+        <thead><tr><th>Id</th><th>State</th><th>Topics</th><th class="number">Keys</th><th>Reference</th><th>Requested by</th><th>Requested</th><th class="number">Ended after</th></tr></thead>
         <tbody>
         @for(var erasure : page.all().rows())
           <tr>
@@ -32,6 +32,7 @@
             <td><mark class="${erasure.state().equals("done") ? "good" : erasure.state().equals("open") ? "" : "bad"}">${erasure.state()}</mark></td>
             <td>${Format.cut(String.join(", ", erasure.topics()), 200)}</td>
             <td class="number">${Format.count(erasure.keys())}</td>
+            <td>${erasure.reference()}</td>
             <td>${erasure.principal()}</td>
             <td><time datetime="${Format.iso(erasure.createdMs())}">${Format.ago(page.nowMs() - erasure.createdMs())}</time></td>
             <td class="number">${erasure.endedMs() < 0 ? "" : Format.duration(Math.max(0, erasure.endedMs() - erasure.createdMs()))}</td>

@@ -13,11 +13,19 @@ import java.util.TreeMap;
  * A request to erase records, without its keys. Times are in milliseconds since 1970.
  *
  * @param principal who has asked for it
+ * @param reference the operator's own, such as a ticket; or empty
  * @param keys their number
  * @param endedMs -1 while it is open
  */
 public record Erasure(
-        Uuid id, String principal, int keys, List<Topic> topics, State state, long createdMs, long endedMs) {
+        Uuid id,
+        String principal,
+        String reference,
+        int keys,
+        List<Topic> topics,
+        State state,
+        long createdMs,
+        long endedMs) {
     /** An end offset that is not fixed yet. */
     public static final long UNFIXED = -1;
 
@@ -91,7 +99,7 @@ public record Erasure(
             }
             fixed.add(new Topic(topic.name(), topic.id(), ends));
         }
-        return new Erasure(id, principal, keys, fixed, state, createdMs, endedMs);
+        return new Erasure(id, principal, reference, keys, fixed, state, createdMs, endedMs);
     }
 
     /** The same without end offsets, which can be thousands. */
@@ -99,10 +107,10 @@ public record Erasure(
         List<Topic> bare = topics.stream()
                 .map(topic -> new Topic(topic.name(), topic.id(), List.of()))
                 .toList();
-        return new Erasure(id, principal, keys, bare, state, createdMs, endedMs);
+        return new Erasure(id, principal, reference, keys, bare, state, createdMs, endedMs);
     }
 
     public Erasure ended(State how, long nowMs) {
-        return new Erasure(id, principal, keys, topics, how, createdMs, nowMs);
+        return new Erasure(id, principal, reference, keys, topics, how, createdMs, nowMs);
     }
 }

@@ -66,6 +66,7 @@ public final class ErasureZNode {
     public static byte[] encode(Erasure erasure) {
         Map<String, Object> json = versioned();
         json.put("principal", erasure.principal());
+        json.put("reference", erasure.reference());
         json.put("keys", erasure.keys());
         json.put("state", erasure.state().name().toLowerCase(Locale.ROOT));
         json.put("created", erasure.createdMs());
@@ -87,6 +88,7 @@ public final class ErasureZNode {
         return new Erasure(
                 id,
                 fields.text("principal"),
+                fields.has("reference") ? fields.text("reference") : "",
                 fields.integer("keys"),
                 fields.objects("topics").stream()
                         .map(each -> new Erasure.Topic(

@@ -39,7 +39,7 @@ class ErasureLimitsTest {
 
     private Erasure next(String user) {
         count++;
-        return new Erasure(new Uuid(1, count), user, 1, List.of(), State.OPEN, count, -1);
+        return new Erasure(new Uuid(1, count), user, "", 1, List.of(), State.OPEN, count, -1);
     }
 
     /** Returns how many requests were taken. */

@@ -69,6 +69,7 @@ class ErasureStoreTest {
                 new Erasure(
                         id,
                         principal,
+                        "GDPR-17",
                         1,
                         erasures.topics(Set.of("t")).join(),
                         State.OPEN,
@@ -125,6 +126,7 @@ class ErasureStoreTest {
         assertEquals(Optional.empty(), erasures.keys(ID).join());
         assertEquals(List.of(), erasures.open().join());
         assertEquals(Map.of(1, report), read().reports());
+        assertEquals("GDPR-17", read().erasure().reference());
         assertThrows(CompletionException.class, this::sign);
     }
 

@@ -86,10 +86,19 @@ public final class EraseCommand extends AdminTool {
                 calls.describeErasures(id, CallOptions.DEFAULT).get().erasures();
         if (options.status && options.id == null) {
             report.list(erasures);
+        } else if (options.export && options.id == null) {
+            for (DescribedErasure listed : erasures) {
+                calls.describeErasures(listed.id(), CallOptions.DEFAULT)
+                        .get()
+                        .erasures()
+                        .forEach(report::export);
+            }
         } else if (erasures.isEmpty() || id.equals(Uuid.ZERO_UUID)) {
             throw new TerseException("There is no request " + id + ".", "--status lists the requests.");
         } else if (options.status) {
             report.status(erasures.get(0));
+        } else if (options.export) {
+            report.export(erasures.get(0));
         } else if (!isOpen(erasures.get(0))) {
             out.println("The request " + id + " is " + erasures.get(0).state() + " already.");
         } else {
@@ -98,7 +107,7 @@ public final class EraseCommand extends AdminTool {
             out.println("Abandoned the request " + id + ". Replicas without a receipt may still have the records.");
             return SUCCESS;
         }
-        return erasures.stream().anyMatch(EraseCommand::isOpen) ? OPEN : SUCCESS;
+        return options.status && erasures.stream().anyMatch(EraseCommand::isOpen) ? OPEN : SUCCESS;
     }
 
     private int erase(Admin admin, List<byte[]> keys) throws IOException, ExecutionException, InterruptedException {
@@ -151,6 +160,7 @@ public final class EraseCommand extends AdminTool {
         try {
             calls.eraseRecords(new EraseRecordsRequestData()
                             .setId(id)
+                            .setReference(options.reference)
                             .setSecret(hashes.secret())
                             .setHashes(hashes.hashes())
                             .setTopics(List.copyOf(options.topics)))

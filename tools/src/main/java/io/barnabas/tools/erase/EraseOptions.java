@@ -53,6 +53,13 @@ final class EraseOptions {
                     + " every partition that has any of the keys.")
     boolean tombstone;
 
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "Your own reference, such as a ticket, which is kept with the receipts. It is never erased,"
+                    + " so it must not name the person.")
+    String reference = "";
+
     @Option(names = "--no-wait", description = "Return as soon as the request is stored, with the exit code 2.")
     boolean noWait;
 
@@ -66,10 +73,13 @@ final class EraseOptions {
     @Option(names = "--status", description = "List the requests. The exit code is 2 if one is open.")
     boolean status;
 
+    @Option(names = "--export", description = "Print the requests with all their receipts, each as a line of JSON.")
+    boolean export;
+
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "With --status: show only this request, with its replicas.")
+            description = "With --status or --export: only this request, with its replicas.")
     String id;
 
     @Option(
@@ -97,22 +107,22 @@ final class EraseOptions {
                     "An argument belongs to no option", "repeat --key for each key, and quote a key with blanks.");
         }
         given.require("bootstrap-server");
-        given.requireOne("topic", "status", "abandon");
-        for (String action : List.of("status", "abandon")) {
+        given.requireOne("topic", "status", "export", "abandon");
+        for (String action : List.of("status", "export", "abandon")) {
             given.exclude(action, "key", "key-file", "key-format", "execute");
         }
         if (given.has("topic")) {
             given.requireOne("key-file", "key");
         }
-        for (String option : given.among("tombstone", "no-wait", "timeout")) {
+        for (String option : given.among("tombstone", "reference", "no-wait", "timeout")) {
             if (!execute) {
                 throw new UsageException("--" + option + " needs --execute");
             }
         }
         // A tombstone has to wait for the end offsets.
         given.exclude("no-wait", "tombstone", "timeout");
-        if (id != null && !status) {
-            throw new UsageException("--id needs --status");
+        if (id != null && !status && !export) {
+            throw new UsageException("--id needs --status or --export");
         }
         if (timeoutSeconds < 0) {
             throw new UsageException("--timeout must not be negative");
@@ -121,7 +131,7 @@ final class EraseOptions {
 
     /** The argument of {@code --id} or {@code --abandon}, or zero without them. */
     Uuid requestId() {
-        String text = status ? id : abandon;
+        String text = id != null ? id : abandon;
         try {
             return text == null ? Uuid.ZERO_UUID : Uuid.fromString(text);
         } catch (IllegalArgumentException e) {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.barnabas.common.Json;
 import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
 import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
 import io.barnabas.tools.Report;
@@ -14,7 +15,9 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -72,18 +75,49 @@ final class EraseReport extends Report {
                         new Column<>("ENDED", each -> time(each.endedMs())),
                         new Column<>("BY", DescribedErasure::principal),
                         new Column<>("KEYS", each -> count(each.keys())),
-                        new Column<>("TOPICS", each -> some(each.topics()))));
+                        new Column<>("TOPICS", each -> some(each.topics())),
+                        new Column<>("REFERENCE", each -> each.reference().isEmpty() ? "-" : each.reference())));
     }
 
     void status(DescribedErasure erasure) {
         out.println("Request: " + erasure.id());
         out.println("State:   " + erasure.state());
-        out.println("Stored:  " + time(erasure.createdMs()) + " by " + erasure.principal());
+        out.println("Stored:  " + time(erasure.createdMs()) + " by " + erasure.principal()
+                + (erasure.reference().isEmpty() ? "" : " for " + erasure.reference()));
         out.println("Ended:   " + time(erasure.endedMs()));
         out.println("Keys:    " + count(erasure.keys()));
         out.println("Topics:  " + String.join(", ", erasure.topics()));
         replicas(erasure);
         verdict(erasure);
+    }
+
+    /** Programs read it, so its names stay. */
+    void export(DescribedErasure erasure) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("id", erasure.id());
+        json.put("reference", erasure.reference());
+        json.put("state", erasure.state());
+        json.put("principal", erasure.principal());
+        json.put("stored", time(erasure.createdMs()));
+        json.put("ended", erasure.endedMs() < 0 ? null : time(erasure.endedMs()));
+        json.put("keys", erasure.keys());
+        json.put("topics", erasure.topics());
+        json.put("replicas", sorted(erasure).stream().map(EraseReport::json).toList());
+        // JSON is UTF-8 in any locale.
+        out.writeBytes(Json.bytes(json));
+        out.println();
+    }
+
+    private static Map<String, Object> json(ErasedReplica replica) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("topic", replica.topic());
+        json.put("partition", replica.partition());
+        json.put("broker", replica.brokerId());
+        json.put("belowOffset", replica.endOffset() < 0 ? null : replica.endOffset());
+        json.put("signed", replica.signedMs() < 0 ? null : time(replica.signedMs()));
+        json.put("removedRecords", replica.removedRecords());
+        json.put("readBytes", replica.readBytes());
+        return json;
     }
 
     void proof(DescribedErasure erasure) {

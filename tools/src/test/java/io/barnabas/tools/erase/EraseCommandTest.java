@@ -345,6 +345,27 @@ class EraseCommandTest {
                 requests.toString());
     }
 
+    @Test
+    void shouldSendAReferenceAndExportItWithTheReceipts() {
+        run(EXECUTE + " --no-wait --reference GDPR-17");
+        states.add(erasure("open").setReference(requests.get(0).reference()));
+        states.add(erasure("open", "signed", "unfixed").setReference("GDPR-17"));
+        out.reset();
+
+        assertEquals(0, run("--export"));
+
+        assertEquals("GDPR-17", requests.get(0).reference());
+        assertEquals(
+                """
+                {"id":"AAAAAAAAAAEAAAAAAAAAAg","reference":"GDPR-17","state":"open","principal":"User:dpo",\
+                "stored":"1970-01-01T00:00:00Z","ended":null,"keys":1,"topics":["orders"],"replicas":[\
+                {"topic":"orders","partition":0,"broker":1,"belowOffset":40,"signed":"1970-01-01T00:00:05Z",\
+                "removedRecords":4,"readBytes":3000},\
+                {"topic":"orders","partition":0,"broker":2,"belowOffset":null,"signed":null,\
+                "removedRecords":0,"readBytes":0}]}""",
+                out().strip());
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

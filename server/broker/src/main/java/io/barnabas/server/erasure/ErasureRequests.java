@@ -29,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,9 @@ public final class ErasureRequests {
     private static final int MAX_TOPICS = 100;
     /** The receipts of one broker must fit into a znode. */
     private static final int MAX_PARTITIONS = 10_000;
+
+    /** It is printed on the terminals of other users. */
+    private static final Pattern REFERENCE = Pattern.compile("\\P{Cc}{0,200}");
 
     private static final int PREVIEW_BYTES = 16 * 1024 * 1024;
 
@@ -81,6 +85,10 @@ public final class ErasureRequests {
         if (request.id().equals(Uuid.ZERO_UUID) || names.isEmpty() || names.size() > MAX_TOPICS) {
             throw new ApiException(Errors.INVALID_REQUEST, "A request has an id, and 1 to " + MAX_TOPICS + " topics.");
         }
+        if (!REFERENCE.matcher(request.reference()).matches()) {
+            throw new ApiException(
+                    Errors.INVALID_REQUEST, "A reference has at most 200 characters, and no control characters.");
+        }
         names.forEach(ErasureRequests::throwIfInternal);
         return store.topics(names)
                 .thenCompose(topics -> {
@@ -95,6 +103,7 @@ public final class ErasureRequests {
                     Erasure erasure = new Erasure(
                             request.id(),
                             principal,
+                            request.reference(),
                             keys.size(),
                             topics,
                             Erasure.State.OPEN,
@@ -152,6 +161,7 @@ public final class ErasureRequests {
         return new DescribedErasure()
                 .setId(erasure.id())
                 .setPrincipal(erasure.principal())
+                .setReference(erasure.reference())
                 .setTopics(erasure.topicNames())
                 .setKeys(erasure.keys())
                 .setState(erasure.state().name().toLowerCase(Locale.ROOT))

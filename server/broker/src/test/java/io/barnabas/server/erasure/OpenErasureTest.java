@@ -55,7 +55,7 @@ class OpenErasureTest {
     private static Progress progress(long end, int replica) {
         Erasure.Topic topic = new Erasure.Topic(TP.topic(), Uuid.ZERO_UUID, List.of(end));
         return new Progress(
-                new Erasure(new Uuid(1, 1), "User:a", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
+                new Erasure(new Uuid(1, 1), "User:a", "", 1, List.of(topic), Erasure.State.OPEN, 0, -1),
                 new TreeMap<>(),
                 new TreeMap<>(Map.of(TP, List.of(replica))),
                 Map.of(BROKER, true),
