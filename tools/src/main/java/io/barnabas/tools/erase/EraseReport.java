@@ -3,6 +3,7 @@ package io.barnabas.tools.erase;
 import static io.barnabas.common.Quantities.bytes;
 import static io.barnabas.common.Quantities.count;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
@@ -51,13 +52,17 @@ final class EraseReport extends Report {
                                 "FIRST-OFFSET",
                                 each -> String.valueOf(each.sum().firstOffset())),
                         new Column<>(
-                                "LAST-OFFSET", each -> String.valueOf(each.sum().lastOffset()))));
+                                "LAST-OFFSET", each -> String.valueOf(each.sum().lastOffset())),
+                        new Column<>("BROKERS", each -> each.holders().stream()
+                                .map(String::valueOf)
+                                .collect(joining(",")))));
+        long searched = found.stream().filter(Found::searched).count();
         sentences("Not searched", grouped(skipped, Found::problem, Found::partition));
         out.println();
         out.println("Found " + count(sum(found, each -> each.sum().records()), "record")
                 + (matching.isEmpty() ? "" : " in " + count(matching.size(), "partition")) + ". Searched "
                 + bytes(sum(found, each -> each.sum().readBytes()))
-                + " in " + (skipped.isEmpty() ? "" : "only " + count(found.size() - skipped.size()) + " of ")
+                + " in " + (searched == found.size() ? "" : "only " + count(searched) + " of ")
                 + count(found.size(), "partition") + ".");
     }
 

@@ -13,7 +13,9 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.tools.Progress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Counts the records with certain keys in one replica of each partition. */
+/** Counts the records with certain keys in every replica. A restored disk or an abandoned erasure can leave them in only one. */
 final class Preview {
     private static final int PARTITIONS_AT_A_TIME = 4;
 
@@ -35,10 +37,17 @@ final class Preview {
     /**
      * The result for one partition.
      *
-     * @param sum the sum of the responses for all its parts
-     * @param problem why no replica could be searched, or null
+     * @param sum of the responses of the replica with the most records, but with the bytes that all replicas have read
+     * @param holders the brokers that have any of the records
+     * @param searched whether any replica has answered
+     * @param problem why replicas could not be searched, or null
      */
-    record Found(TopicPartition partition, PreviewErasureResponseData sum, String problem) {}
+    record Found(
+            TopicPartition partition,
+            PreviewErasureResponseData sum,
+            List<Integer> holders,
+            boolean searched,
+            String problem) {}
 
     Preview(PrivateCalls calls, KeyHashes hashes) {
         this.calls = calls;
@@ -75,18 +84,39 @@ final class Preview {
         replicas.sort(Comparator.comparing((Node node) -> !node.equals(info.leader()))
                 .thenComparing(node -> !info.isr().contains(node)));
         List<String> problems = new ArrayList<>();
+        Map<Integer, PreviewErasureResponseData> sums = new LinkedHashMap<>();
         for (Node broker : replicas) {
             String problem = broker.host().isEmpty() ? "is absent." : useless.get(broker.id());
             if (problem == null) {
                 try {
-                    return new Found(partition, searchAt(broker.id(), partition), null);
+                    sums.put(broker.id(), searchAt(broker.id(), partition));
+                    continue;
                 } catch (ExecutionException e) {
                     problem = explain(broker.id(), (ApiException) e.getCause());
                 }
             }
             problems.add("Broker " + broker.id() + " " + problem);
         }
-        return new Found(partition, new PreviewErasureResponseData(), String.join(" ", problems));
+        return new Found(
+                partition,
+                combine(List.copyOf(sums.values())),
+                sums.keySet().stream()
+                        .filter(broker -> sums.get(broker).records() > 0)
+                        .sorted()
+                        .toList(),
+                !sums.isEmpty(),
+                problems.isEmpty() ? null : String.join(" ", problems));
+    }
+
+    /** Only the first replica tells how the log ends, because the others may lag. */
+    private static PreviewErasureResponseData combine(List<PreviewErasureResponseData> sums) {
+        return sums.isEmpty()
+                ? new PreviewErasureResponseData()
+                : Collections.max(sums, Comparator.comparingLong(PreviewErasureResponseData::records))
+                        .setMovesEnd(sums.get(0).movesEnd())
+                        .setReadBytes(sums.stream()
+                                .mapToLong(PreviewErasureResponseData::readBytes)
+                                .sum());
     }
 
     private String explain(int broker, ApiException failure) {

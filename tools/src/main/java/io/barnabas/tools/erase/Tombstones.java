@@ -35,7 +35,7 @@ final class Tombstones {
 
     private void add(String topic, List<byte[]> keys, List<Found> partitions) {
         List<Integer> matching = partitions.stream()
-                .filter(each -> each.sum().records() > 0 || each.problem() != null)
+                .filter(each -> each.sum().records() > 0 || !each.searched())
                 .map(each -> each.partition().partition())
                 .toList();
         for (byte[] key : keys) {

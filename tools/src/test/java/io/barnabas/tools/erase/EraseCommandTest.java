@@ -85,12 +85,12 @@ class EraseCommandTest {
         assertFalse((out() + err()).contains("alice"), "A key was printed");
     }
 
-    /** Only broker 2 has matches: in the middle two of four parts. */
+    /** Only broker 2 has matches: in the middle two of four parts, and not in partition 1. */
     private static PreviewErasureResponseData part(int broker, PreviewErasureRequestData request) {
         long from = request.fromOffset();
         PreviewErasureResponseData part =
                 new PreviewErasureResponseData().setReadBytes(1000).setNextOffset(from < 30 ? from + 10 : -1);
-        return broker == 2 && (from == 10 || from == 20)
+        return broker == 2 && request.partition() != 1 && (from == 10 || from == 20)
                 ? part.setRecords(2).setFirstOffset(from + 1).setLastOffset(from + 5)
                 : part;
     }
@@ -149,22 +149,25 @@ class EraseCommandTest {
     }
 
     @Test
-    void shouldPreviewAtTheLeaderOrAnotherOfOurReplicasAndChangeNothing() {
+    void shouldPreviewAtEveryReplicaAndChangeNothing() {
         cluster.addPartition("orders", 3, 2);
         cluster.addPartition("orders", 3, 4);
+        cluster.addPartition("orders", 1, 2);
 
         assertEquals(0, run("--topic orders --key alice"));
 
         assertPrinted(
                 """
-                PARTITION  RECORDS  FIRST-OFFSET  LAST-OFFSET
-                orders-0   4        11            25
-                orders-2   4        11            25
+                PARTITION  RECORDS  FIRST-OFFSET  LAST-OFFSET  BROKERS
+                orders-0   4        11            25           2
+                orders-2   4        11            25           2
+                orders-4   4        11            25           2
 
                 Not searched:
+                  orders-2: Broker 3 runs Apache Kafka.
                   orders-3: Broker 3 runs Apache Kafka. Broker 4 is absent.
 
-                Found 8 records in 2 partitions. Searched 12 kB in only 3 of 4 partitions.
+                Found 12 records in 3 partitions. Searched 28 kB in only 4 of 5 partitions.
                 Nothing was changed""");
         assertEquals(List.of(), requests);
     }
