@@ -6,6 +6,7 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
 import io.barnabas.metadata.Erasure.Report;
+import io.barnabas.metadata.FinishedErasures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,9 @@ public interface ErasureStore {
     /** The summaries of the open erasures, and of the last thousand of each user that have ended; the oldest first. */
     CompletableFuture<List<Erasure>> all();
 
+    /** By topic. It has every erasure that was done before the last {@link #open}. */
+    CompletableFuture<Map<String, FinishedErasures>> finished();
+
     /** The topics as they are now, without end offsets. It fails with UNKNOWN_TOPIC_OR_PARTITION if one is missing. */
     CompletableFuture<List<Erasure.Topic>> topics(Set<String> names);
 
@@ -101,6 +105,6 @@ public interface ErasureStore {
 
     CompletableFuture<Void> report(Progress seen, int broker, Report report);
 
-    /** Deletes the hashes and their secret. */
+    /** Deletes the hashes and their secret. An erasure that is done joins the {@link #finished} ones in the same transaction. */
     CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs);
 }

@@ -21,6 +21,7 @@ import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Report;
+import io.barnabas.metadata.FinishedErasures;
 import io.barnabas.metadata.TopicAssignment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,11 +59,17 @@ public final class StoreErasureStore implements ErasureStore {
     /** The users whose request is being stored. Concurrent requests of one user would all pass the limit. */
     private final Set<String> creating = ConcurrentHashMap.newKeySet();
 
+    private final FinishedErasureNodes finished;
+
+    /** Whether the cluster had ever erased anything at the last {@link #open}. */
+    private volatile boolean used = true;
+
     private volatile Runnable listener = () -> {};
     private final Watch watch = path -> listener.run();
 
     public StoreErasureStore(MetadataStore store) {
         this.store = store;
+        this.finished = new FinishedErasureNodes(store);
     }
 
     @Override
@@ -72,8 +79,10 @@ public final class StoreErasureStore implements ErasureStore {
 
     @Override
     public CompletableFuture<List<Uuid>> open() {
-        return store.exists(ErasureZNode.OPEN, watch)
-                .thenCompose(stat -> stat.isEmpty() ? CompletableFuture.completedFuture(List.of()) : openIds());
+        return store.exists(ErasureZNode.OPEN, watch).thenCompose(stat -> {
+            used = stat.isPresent();
+            return stat.isEmpty() ? CompletableFuture.completedFuture(List.of()) : openIds();
+        });
     }
 
     private CompletableFuture<List<Uuid>> openIds() {
@@ -199,6 +208,11 @@ public final class StoreErasureStore implements ErasureStore {
     }
 
     @Override
+    public CompletableFuture<Map<String, FinishedErasures>> finished() {
+        return used ? finished.read() : CompletableFuture.completedFuture(Map.of());
+    }
+
+    @Override
     public CompletableFuture<List<Erasure.Topic>> topics(Set<String> names) {
         names.forEach(TopicRules::throwIfInvalidName);
         return nodes(names.stream().map(TopicZNode::path).toList()).thenApply(nodes -> names.stream()
@@ -314,11 +328,19 @@ public final class StoreErasureStore implements ErasureStore {
 
     @Override
     public CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs) {
-        List<Write> writes = new ArrayList<>();
-        if (how == Erasure.State.DONE) {
+        if (how != Erasure.State.DONE) {
+            return end(seen, how, nowMs, List.of());
+        }
+        return finished.writesToAdd(seen).thenCompose(additions -> {
+            List<Write> writes = new ArrayList<>(additions);
             // No receipt was withdrawn, and no replica was added.
             seen.versions().forEach((path, version) -> writes.add(Write.check(path, version)));
-        }
+            return end(seen, how, nowMs, writes);
+        });
+    }
+
+    private CompletableFuture<Void> end(Progress seen, Erasure.State how, long nowMs, List<Write> others) {
+        List<Write> writes = new ArrayList<>(others);
         writes.add(set(seen, seen.erasure().ended(how, nowMs)));
         writes.add(Write.delete(ErasureZNode.keysPath(seen.erasure().id()), MetadataStore.ANY_VERSION));
         return write(seen, writes).thenRun(() -> prune().exceptionally(thrown -> {
@@ -342,7 +364,8 @@ public final class StoreErasureStore implements ErasureStore {
 
     private CompletableFuture<Void> prune() {
         return all().thenCompose(all ->
-                Futures.all(surplus(all).stream().map(this::delete).toList()));
+                        Futures.all(surplus(all).stream().map(this::delete).toList()))
+                .thenCompose(nothing -> finished.prune());
     }
 
     /** The oldest ended erasures of the users who have the most, as far as they exceed a limit. */

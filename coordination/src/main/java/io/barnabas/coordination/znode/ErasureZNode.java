@@ -7,6 +7,7 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
 import io.barnabas.metadata.Erasure.Report;
+import io.barnabas.metadata.FinishedErasures;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -25,8 +26,10 @@ public final class ErasureZNode {
     public static final String OPEN = PARENT + "/open";
     /** Has a child for each erasure, and that has one for the report of each broker. */
     public static final String REQUESTS = PARENT + "/requests";
+    /** Has a child with the {@link FinishedErasures} of each topic that has some. It is set when one is written. */
+    public static final String TOPICS = PARENT + "/topics";
     /** Folders to make sure of, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT, REQUESTS, OPEN);
+    public static final List<String> FOLDERS = List.of("/barnabas", PARENT, REQUESTS, TOPICS, OPEN);
 
     private static final int VERSION = 1;
 
@@ -42,6 +45,10 @@ public final class ErasureZNode {
 
     public static String reportPath(Uuid id, int broker) {
         return path(id) + "/" + broker;
+    }
+
+    public static String topicPath(String topic) {
+        return TOPICS + "/" + topic;
     }
 
     public static byte[] encode(KeyHashes keys) {
@@ -142,6 +149,30 @@ public final class ErasureZNode {
             }
         }
         return new Report(receipts, fields.number("revision"), fields.number("confirms"));
+    }
+
+    public static byte[] encode(FinishedErasures finished) {
+        Map<String, Object> json = versioned();
+        json.put("topic_id", finished.topicId().toString());
+        json.put("count", finished.count());
+        json.put(
+                "last",
+                finished.last().stream()
+                        .map(each -> new TreeMap<>(
+                                Map.<String, Object>of("id", each.id().toString(), "partitions", each.partitions())))
+                        .toList());
+        return Json.bytes(json);
+    }
+
+    public static FinishedErasures decodeFinished(String topic, byte @Nullable [] data) {
+        Fields fields = Fields.of(topicPath(topic), data);
+        return new FinishedErasures(
+                Uuid.fromString(fields.text("topic_id")),
+                fields.number("count"),
+                fields.objects("last").stream()
+                        .map(each -> new FinishedErasures.Entry(
+                                Uuid.fromString(each.text("id")), each.integer("partitions")))
+                        .toList());
     }
 
     private static Map<String, Object> versioned() {

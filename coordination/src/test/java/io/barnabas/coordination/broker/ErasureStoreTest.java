@@ -23,6 +23,8 @@ import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
 import io.barnabas.metadata.Erasure.Report;
 import io.barnabas.metadata.Erasure.State;
+import io.barnabas.metadata.FinishedErasures;
+import io.barnabas.metadata.FinishedErasures.Entry;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.metadata.ReplicaAssignment;
@@ -34,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -143,6 +146,48 @@ class ErasureStoreTest {
         signed = read();
         erasures.report(signed, 1, new Report(new TreeMap<>(), 2, -1)).join();
         assertThrows(CompletionException.class, erasures.end(signed, State.DONE, 9)::join);
+    }
+
+    private void finish(Uuid id, State how) {
+        create(id, "User:dpo").join();
+        erasures.end(erasures.read(id).join().orElseThrow(), how, 9).join();
+    }
+
+    @Test
+    void shouldRememberOnlyTheErasuresThatAreDoneForAsLongAsTheirTopicExists() {
+        // Given
+        finish(new Uuid(4, 1), State.DONE);
+        assertEquals(1, erasures.finished().join().get("t").count());
+        finish(new Uuid(4, 2), State.ABANDONED);
+        finish(new Uuid(4, 3), State.DONE);
+        assertEquals(
+                new FinishedErasures(TOPIC_ID, 2, List.of(new Entry(new Uuid(4, 1), 1), new Entry(new Uuid(4, 3), 1))),
+                erasures.finished().join().get("t"));
+
+        // When the topic is created again, and an erasure of the old one ends last
+        assign(new Uuid(3, 3), 1);
+        finish(new Uuid(4, 4), State.DONE);
+        create(new Uuid(4, 5), "User:dpo").join();
+        erasures.end(read(), State.DONE, 9).join();
+
+        // Then
+        assertEquals(
+                new FinishedErasures(new Uuid(3, 3), 1, List.of(new Entry(new Uuid(4, 4), 1))),
+                erasures.finished().join().get("t"));
+
+        // When
+        server.write(Stream.of(
+                        TopicPartitionZNode.statePath(T0),
+                        TopicPartitionZNode.partitionPath(T0),
+                        TopicPartitionZNode.partitionsPath("t"),
+                        TopicZNode.path("t"))
+                .map(path -> Write.delete(path, MetadataStore.ANY_VERSION))
+                .toList());
+        erasures.end(erasures.read(new Uuid(4, 5)).join().orElseThrow(), State.DONE, 9)
+                .join();
+
+        // Then
+        assertEquals(Map.of(), erasures.finished().join());
     }
 
     @Test

@@ -43,6 +43,7 @@ public final class Partition {
     private final IntPredicate isAlive;
     private volatile PartitionState state = Offline.UNKNOWN;
     private volatile boolean fenced;
+    private volatile boolean withheld;
 
     @SuppressWarnings("NullAway.Init") // Set with the first role, and every use here needs a role.
     private volatile PartitionLog log;
@@ -195,8 +196,18 @@ public final class Partition {
         fenced = isFenced;
     }
 
+    /** A withheld partition has a log that must not be served. It acts as a fenced one, but still tells elections where that log ends. */
+    public void setWithheld(boolean isWithheld) {
+        withheld = isWithheld;
+    }
+
+    public boolean isWithheld() {
+        return withheld;
+    }
+
+    /** Also true while it is withheld. */
     public boolean isFenced() {
-        return fenced;
+        return fenced || withheld;
     }
 
     /**
@@ -258,7 +269,7 @@ public final class Partition {
      * @return null while the wait continues, NONE when it is satisfied, or the error that ends the wait
      */
     public @Nullable Errors acknowledgement(long requiredOffset, int leaderEpoch) {
-        if (fenced || !(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
+        if (isFenced() || !(state instanceof Leader leader) || leader.leadingSinceEpoch() > leaderEpoch) {
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
         PartitionLog current = log;
@@ -271,7 +282,7 @@ public final class Partition {
 
     /** Whether this broker serves as the leader, and its log has all records that it had in this leader epoch. */
     public boolean hasLedSince(int leaderEpoch) {
-        return !fenced && state instanceof Leader leader && leader.leadingSinceEpoch() <= leaderEpoch;
+        return !isFenced() && state instanceof Leader leader && leader.leadingSinceEpoch() <= leaderEpoch;
     }
 
     /** The offsets that a fetch response contains, without reading records. */
@@ -361,7 +372,7 @@ public final class Partition {
 
     /** The leader epoch of the last batch, -1 if there is none, and the log end offset. Followers answer too. */
     public EpochEndOffset logEnd(int currentLeaderEpoch) {
-        PartitionLog current = readableLog(currentLeaderEpoch, false);
+        PartitionLog current = logInRole(currentLeaderEpoch, false);
         long end = current.logEndOffset();
         if (forked) {
             return new EpochEndOffset(RestoredEpochs.FORKED, end);
@@ -425,6 +436,12 @@ public final class Partition {
      * @throws ApiException FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER or KAFKA_STORAGE_ERROR
      */
     private PartitionLog readableLog(int currentLeaderEpoch, boolean leaderOnly) {
+        PartitionLog current = logInRole(currentLeaderEpoch, leaderOnly);
+        throwIfWithheld();
+        return current;
+    }
+
+    private PartitionLog logInRole(int currentLeaderEpoch, boolean leaderOnly) {
         PartitionState current = state;
         if (currentLeaderEpoch >= 0 && currentLeaderEpoch != current.leaderEpoch()) {
             throw epochMismatch(currentLeaderEpoch, current.leaderEpoch());
@@ -481,9 +498,18 @@ public final class Partition {
         }
     }
 
+    private void throwIfWithheld() {
+        if (withheld) {
+            throw new ApiException(
+                    Errors.NOT_LEADER_OR_FOLLOWER,
+                    "The log of " + topicPartition + " on broker " + localBrokerId + " is older than an erasure");
+        }
+    }
+
     private Leader leaderOrThrow() {
         if (state instanceof Leader leader) {
             throwIfFenced();
+            throwIfWithheld();
             return leader;
         }
         if (state instanceof Offline offline && offline.logFailed()) {

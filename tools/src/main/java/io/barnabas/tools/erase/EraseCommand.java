@@ -25,6 +25,8 @@ import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -73,12 +75,47 @@ public final class EraseCommand extends AdminTool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         options.check(given());
         Uuid id = options.requestId();
-        List<byte[]> keys = options.topics.isEmpty()
+        List<byte[]> keys = options.topics.isEmpty() || options.acceptRestored
                 ? List.of()
                 : RecordKeys.read(options.keys, options.keyFile, options.keyFormat, in);
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
+            if (options.acceptRestored) {
+                return acceptRestored(admin);
+            }
             return keys.isEmpty() ? earlier(admin.privateCalls(), id) : erase(admin, keys);
         }
+    }
+
+    /** Followers are asked too, because they then look for a leader that serves at once. */
+    private int acceptRestored(Admin admin) throws ExecutionException, InterruptedException {
+        Set<Integer> brokers = new TreeSet<>();
+        describeTopics(admin, options.topics).stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.replicas().stream())
+                .filter(broker -> !broker.host().isEmpty())
+                .forEach(broker -> brokers.add(broker.id()));
+        boolean any = false;
+        for (int broker : brokers) {
+            try {
+                List<String> accepted = admin.privateCalls()
+                        .acceptRestored(broker, List.copyOf(options.topics))
+                        .get();
+                accepted.stream()
+                        .sorted()
+                        .forEach(each -> out.println("Accepted " + each + " on broker " + broker + "."));
+                any |= !accepted.isEmpty();
+            } catch (ExecutionException e) {
+                // Apache's brokers withhold nothing.
+                if (!(e.getCause() instanceof ApiException api && api.error() == Errors.UNSUPPORTED_VERSION)) {
+                    throw e;
+                }
+            }
+        }
+        out.println(
+                any
+                        ? "Clients can read the erased records again. Erase the same keys again now: --status lists the requests."
+                        : "No leader has a log that is older than an erasure. Nothing was changed.");
+        return SUCCESS;
     }
 
     private int earlier(PrivateCalls calls, Uuid id) throws ExecutionException, InterruptedException {

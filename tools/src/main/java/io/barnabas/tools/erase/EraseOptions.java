@@ -89,6 +89,12 @@ final class EraseOptions {
                     + " the records.")
     String abandon;
 
+    @Option(
+            names = "--accept-restored",
+            description = "With --topic: serve the partitions whose leaders have logs from before an erasure, such as"
+                    + " restored ones. Clients can then read the erased records, until you erase them again.")
+    boolean acceptRestored;
+
     @Heading("Connection")
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
     String bootstrapServer;
@@ -108,10 +114,12 @@ final class EraseOptions {
         }
         given.require("bootstrap-server");
         given.requireOne("topic", "status", "export", "abandon");
-        for (String action : List.of("status", "export", "abandon")) {
+        for (String action : List.of("status", "export", "abandon", "accept-restored")) {
             given.exclude(action, "key", "key-file", "key-format", "execute");
         }
-        if (given.has("topic")) {
+        if (acceptRestored) {
+            given.require("topic");
+        } else if (given.has("topic")) {
             given.requireOne("key-file", "key");
         }
         for (String option : given.among("tombstone", "reference", "no-wait", "timeout")) {

@@ -94,6 +94,18 @@ public final class PrivateCalls {
                 .thenApply(response -> null);
     }
 
+    /** Has the broker serve the partitions that it leads with logs older than an erasure. Returns their names. */
+    public CompletableFuture<List<String>> acceptRestored(int brokerId, List<String> topics) {
+        ApiMessage request =
+                new EraseRecordsRequestData().setAcceptRestored(true).setTopics(topics);
+        return this.<EraseRecordsResponseData>askOnce(
+                        brokerId,
+                        new Question(ApiKeys.ERASE_RECORDS, version -> request, EraseRecordsResponseData::new),
+                        response -> new Answer(response.errorCode(), response.errorMessage()),
+                        CallOptions.DEFAULT)
+                .thenApply(EraseRecordsResponseData::accepted);
+    }
+
     /** Describes one request to erase records with its replicas, or all without theirs if the id is zero. */
     public CompletableFuture<DescribeErasuresResponseData> describeErasures(Uuid id, CallOptions options) {
         ApiMessage request = new DescribeErasuresRequestData().setId(id);

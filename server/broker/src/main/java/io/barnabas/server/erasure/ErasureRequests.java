@@ -122,6 +122,40 @@ public final class ErasureRequests {
                 });
     }
 
+    /**
+     * Lets withheld logs be served, and returns their partitions. Only leaders are accepted: their followers copy them, and those of
+     * other leaders must not bring erased records back. It waits for the disk.
+     */
+    public List<String> acceptRestored(Set<String> topics, String principal) {
+        List<String> accepted = new ArrayList<>();
+        for (UnifiedLog log : rewrites.logs().allLogs()) {
+            TopicPartition partition = log.topicPartition();
+            if (!log.repair().isWithheld() || !topics.contains(partition.topic())) {
+                continue;
+            }
+            if (erasures.leads(partition)) {
+                // The copy of a running move has the old mark.
+                if (rewrites.logs().upkeep().hasOtherLog(partition)) {
+                    throw new ApiException(
+                            Errors.KAFKA_STORAGE_ERROR,
+                            partition + " is moving to another log directory. Try again later.");
+                }
+                try {
+                    erasures.ages().accept(log);
+                } catch (IOException e) {
+                    throw log.failed("Error while writing the erasure mark of " + partition, e);
+                }
+                LOG.warn(
+                        "{} has accepted {}, which is older than an erasure. Erase its keys again",
+                        principal,
+                        log.directory());
+                accepted.add(partition.toString());
+            }
+            log.repair().askForRole();
+        }
+        return accepted;
+    }
+
     /** Reads no receipts. Empty if there is no such erasure. */
     public CompletableFuture<Optional<Erasure>> find(Uuid id) {
         return store.summary(id);

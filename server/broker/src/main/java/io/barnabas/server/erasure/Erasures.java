@@ -16,7 +16,9 @@ import io.barnabas.coordination.store.Unreadable;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
 import io.barnabas.metadata.Erasure.Report;
+import io.barnabas.metadata.FinishedErasures;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import io.barnabas.server.loop.Loop;
@@ -63,6 +65,7 @@ public final class Erasures implements AutoCloseable {
     private final int brokerId;
     private final ErasureStore store;
     private final LogRewrites rewrites;
+    private final LogAges ages;
     private final Loop loop;
     private final Map<Uuid, OpenErasure> open = new ConcurrentSkipListMap<>();
     private final Map<Uuid, Fixing> fixing = new HashMap<>();
@@ -76,6 +79,8 @@ public final class Erasures implements AutoCloseable {
     private @Nullable ScheduledFuture<?> timer;
 
     private record Cluster(MetadataCache metadata, BrokerClient brokers) {}
+
+    private record Stored(List<OpenErasure> open, Map<String, FinishedErasures> finished) {}
 
     /** The search for the end offsets of one erasure. It runs beside the rounds, because a leader may take seconds to answer. */
     private static final class Fixing {
@@ -99,6 +104,7 @@ public final class Erasures implements AutoCloseable {
         this.brokerId = brokerId;
         this.store = store;
         this.rewrites = rewrites;
+        this.ages = new LogAges(rewrites.logs());
         this.loop = new Loop(executor, rewrites.time());
         metrics.gauge(MetricName.of("kafka.server", "Erasure", "OpenErasures"), open::size);
         metrics.gauge(MetricName.of("kafka.server", "Erasure", "OldestOpenErasureMs"), () -> open.values().stream()
@@ -134,6 +140,7 @@ public final class Erasures implements AutoCloseable {
     /** Call once, when the broker is registered. */
     public void start(MetadataCache metadata, BrokerClient brokers, ClusterCoordination coordination) {
         cluster = new Cluster(metadata, brokers);
+        ages.onRegistered();
         store.onChange(this::reread);
         metadata.addListener((image, delta) -> {
             if (!open.isEmpty()) {
@@ -143,6 +150,7 @@ public final class Erasures implements AutoCloseable {
         coordination.addSessionListener(new SessionListener() {
             @Override
             public void onReregistered(long brokerEpoch) {
+                ages.onRegistered();
                 reread();
                 readErasedTopics().exceptionally(thrown -> {
                     LOG.warn("Could not read the erasures that have ended meanwhile: {}", thrown.toString());
@@ -155,6 +163,15 @@ public final class Erasures implements AutoCloseable {
 
     ErasureStore store() {
         return store;
+    }
+
+    LogAges ages() {
+        return ages;
+    }
+
+    boolean leads(TopicPartition name) {
+        PartitionImage partition = requireNonNull(cluster).metadata().image().partition(name);
+        return partition != null && partition.leader() == brokerId;
     }
 
     /** This broker has stored a request, and fixes its end offsets at once. */
@@ -218,13 +235,16 @@ public final class Erasures implements AutoCloseable {
                 });
     }
 
-    private CompletableFuture<Void> read(UnaryOperator<CompletableFuture<List<OpenErasure>>> onThread) {
+    private CompletableFuture<Void> read(UnaryOperator<CompletableFuture<Stored>> onThread) {
         return onThread.apply(store.open()
                         .thenCompose(ids ->
                                 Futures.values(ids.stream().map(this::read).toList()))
                         .thenApply(found ->
-                                found.stream().flatMap(Optional::stream).toList()))
-                .thenAccept(found -> {
+                                found.stream().flatMap(Optional::stream).toList())
+                        .thenCompose(found -> store.finished().thenApply(finished -> new Stored(found, finished))))
+                .thenAccept(stored -> {
+                    List<OpenErasure> found = stored.open();
+                    ages.update(found.stream().map(OpenErasure::progress).toList(), stored.finished());
                     open.values().stream()
                             .filter(known -> !found.contains(known))
                             .forEach(OpenErasure::end);
@@ -245,8 +265,8 @@ public final class Erasures implements AutoCloseable {
                         return CompletableFuture.completedFuture(Optional.of(known));
                     }
                     return store.keys(id)
-                            .thenApply(
-                                    keys -> keys.map(each -> new OpenErasure(brokerId, found.get(), each, rewrites)));
+                            .thenApply(keys ->
+                                    keys.map(each -> new OpenErasure(brokerId, found.get(), each, rewrites, ages)));
                 })
                 // One invalid node must not hold up the other erasures, or the start of the broker.
                 .exceptionally(thrown -> Unreadable.<OpenErasure>skip(() -> {
@@ -328,6 +348,11 @@ public final class Erasures implements AutoCloseable {
         @Override
         public boolean mayHaveErasedRecords(String topic) {
             return erasedTopics.contains(topic);
+        }
+
+        @Override
+        public boolean isOutdated(UnifiedLog log) throws IOException {
+            return ages.isOutdated(log);
         }
 
         @Override

@@ -42,7 +42,9 @@ final class OpenErasure {
     private final KeyHashes keys;
     private final LogRewrites rewrites;
     private final LogManager logs;
+    private final LogAges ages;
     private final Map<TopicPartition, LogErasure> byPartition = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, MarkFailure> markFailures = new ConcurrentHashMap<>();
     /** The partitions whose work is queued or runs. */
     private final Set<TopicPartition> busy = ConcurrentHashMap.newKeySet();
 
@@ -52,6 +54,8 @@ final class OpenErasure {
     private volatile long sweptFor = NOT_SWEPT;
     private volatile long nextSweepNs;
     private volatile String sweepProblem = "";
+
+    private record MarkFailure(String problem, long atNs) {}
 
     private record View(Progress progress, SortedMap<TopicPartition, Long> ends, Map<String, Uuid> topicIds) {
         View(Progress progress) {
@@ -63,12 +67,13 @@ final class OpenErasure {
         }
     }
 
-    OpenErasure(int brokerId, Progress progress, KeyHashes keys, LogRewrites rewrites) {
+    OpenErasure(int brokerId, Progress progress, KeyHashes keys, LogRewrites rewrites, LogAges ages) {
         this.brokerId = brokerId;
         this.id = progress.erasure().id();
         this.keys = keys;
         this.rewrites = rewrites;
         this.logs = rewrites.logs();
+        this.ages = ages;
         this.view = new View(progress);
         this.nextSweepNs = rewrites.time().nanoseconds();
     }
@@ -125,6 +130,36 @@ final class OpenErasure {
                         rewrites.rewriter(),
                         () -> ended || cancelled.getAsBoolean(),
                         rewrites.time());
+        markIfErased(log, end);
+    }
+
+    /** A follower that has not reached the end offset may still copy the keys. */
+    private boolean needsMark(UnifiedLog log, long end) {
+        return !isMarked(log) && of(log.topicPartition()).isProven(log, end, end);
+    }
+
+    private boolean isMarked(UnifiedLog log) {
+        return log.repair().erasureMark().further().contains(id);
+    }
+
+    private void markIfErased(UnifiedLog log, long end) {
+        try {
+            if (needsMark(log, end)) {
+                ages.onErased(log, id);
+                markFailures.remove(log.topicPartition());
+            }
+        } catch (IOException e) {
+            markFailures.put(
+                    log.topicPartition(),
+                    new MarkFailure(
+                            "Its mark cannot be written: " + e, rewrites.time().nanoseconds()));
+        }
+    }
+
+    private boolean isMarkDue(UnifiedLog log, long end) {
+        MarkFailure failure = markFailures.get(log.topicPartition());
+        return needsMark(log, end)
+                && (failure == null || rewrites.time().nanoseconds() - failure.atNs() >= SWEEP_RETRY_NS);
     }
 
     private LogErasure of(TopicPartition partition) {
@@ -160,6 +195,9 @@ final class OpenErasure {
                 if (!busy.contains(partition) && of(partition).isDue(log, end, committed, rewrites.time())) {
                     busy.add(partition);
                     submit(log.size(), () -> erase(log, end, () -> false), () -> busy.remove(partition), onWorked);
+                } else if (!busy.contains(partition) && isMarkDue(log, end)) {
+                    busy.add(partition);
+                    submit(0, () -> markIfErased(log, end), () -> busy.remove(partition), onWorked);
                 }
             }
         }
@@ -252,8 +290,15 @@ final class OpenErasure {
             return erasure.unsigned(sweepProblem);
         }
         // A copy in another directory may have old records. It is erased when it has taken the log's place.
-        return log == null || end == Erasure.UNFIXED || logs.upkeep().hasOtherLog(partition)
-                ? erasure.unsigned("")
-                : erasure.receipt(log, end);
+        if (log == null || end == Erasure.UNFIXED || logs.upkeep().hasOtherLog(partition)) {
+            return erasure.unsigned("");
+        }
+        Receipt receipt = erasure.receipt(log, end);
+        if (receipt.isSigned() && !isMarked(log)) {
+            // The erasure could finish, and the log would then count as a restored one.
+            MarkFailure failure = markFailures.get(partition);
+            return erasure.unsigned(failure == null ? "" : failure.problem());
+        }
+        return receipt;
     }
 }

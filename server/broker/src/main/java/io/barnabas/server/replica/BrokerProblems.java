@@ -69,7 +69,7 @@ public final class BrokerProblems {
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps()),
+                                List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps(), withheldLogs()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
                         .flatMap(List::stream)
@@ -129,6 +129,25 @@ public final class BrokerProblems {
                     && hosted.partition().log() instanceof UnifiedLog log
                     && log.repair().hasGaps()) {
                 add(problem.setOutage(true), tp.topic(), tp + " has a gap.");
+            }
+        });
+        return problem;
+    }
+
+    private DescribedProblem withheldLogs() {
+        DescribedProblem problem = problem(
+                "Logs that are older than an erasure",
+                "They may have erased records, for example from a restored disk, and are not served. A follower is"
+                        + " copied anew when its leader serves. If such a log leads and no replica has a newer one,"
+                        + " accept it, and erase the keys again. See \"Restored disks\" in docs/erasure.md.",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
+        replicas.forEachHosted((tp, hosted) -> {
+            if (hosted.partition().isWithheld()) {
+                boolean leads = hosted.partition().state() instanceof Leader;
+                add(
+                        problem.setOutage(problem.outage() || leads),
+                        tp.topic(),
+                        tp + (leads ? " leads." : " waits for a leader that serves."));
             }
         });
         return problem;

@@ -18,7 +18,10 @@ import java.util.function.LongSupplier;
 /**
  * Decides which roles a replica takes whose log lacks segments. It refuses to be in sync beside a whole replica, as on a failed disk,
  * so any controller removes it from the ISR. Outside the ISR it sets its log aside and copies a whole leader's. Otherwise it leads or
- * follows with what it has, so that writes go on. Used on the thread that applies the controller's requests.
+ * follows with what it has, so that writes go on.
+ *
+ * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
+ * replica it keeps the lead, so that no shorter log is elected. Used on the thread that applies the controller's requests.
  */
 final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
@@ -82,6 +85,7 @@ final class DamagedReplicas {
         LogRepair repair = logs.repair(tp).orElse(null);
         if (repair != null) {
             markIfReplaced(tp, topicId, repair);
+            logs.withholdIfOutdated(tp);
         }
         if (repair == null
                 || role.leaderId() < 0
@@ -91,7 +95,7 @@ final class DamagedReplicas {
         if (repair.isIncomplete() && role.leaderId() == brokerId) {
             throw refusal("Its log is being copied anew and is incomplete, so another replica has to lead.");
         }
-        if (!repair.hasGaps()) {
+        if (!repair.hasGaps() && !repair.isWithheld()) {
             return log;
         }
         long now = nowMs.getAsLong();
@@ -104,13 +108,22 @@ final class DamagedReplicas {
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
         if (!role.isr().contains(brokerId)) {
             if (known.of(role.leaderId()) == Answer.WHOLE) {
-                return replace(hosted, topicId, role, log);
+                return replace(
+                        hosted,
+                        topicId,
+                        role,
+                        log,
+                        repair.isWithheld() ? "It is older than an erasure" : "It lacks segments");
             }
         } else if (inSync.contains(Answer.WHOLE) || (leads && inSync.contains(Answer.STARTS_EARLIER))) {
             aloneSinceMs.remove(repair);
-            throw refusal("Its log lacks segments that another replica has, so it leaves the ISR.");
+            throw repair.isWithheld()
+                    ? new ApiException(
+                            Errors.KAFKA_STORAGE_ERROR,
+                            "Its log is older than an erasure, so it leaves the ISR and is copied anew.")
+                    : refusal("Its log lacks segments that another replica has, so it leaves the ISR.");
         }
-        if (leads) {
+        if (leads && !repair.isWithheld()) {
             long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
             if (role.replicas().size() == 1 || (waitedMs >= GRACE_MS && !inSync.contains(Answer.NONE))) {
                 repair.skipMissingStart();
@@ -149,18 +162,20 @@ final class DamagedReplicas {
         });
     }
 
-    private PartitionLog replace(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog damaged) {
+    private PartitionLog replace(
+            HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog damaged, String problem) {
         TopicPartition tp = hosted.partition().topicPartition();
         fetchers.unfollow(tp);
         hosted.owner().executeAndWait(() -> {
             hosted.partition().makeOffline(false);
             hosted.tellRole();
         });
-        logs.setAside(tp, "It lacks segments, and is copied anew from broker " + role.leaderId() + ".");
+        logs.setAside(tp, problem + ", and is copied anew from broker " + role.leaderId() + ".");
         unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
         logs.allowCleanShutdown(false);
         PartitionLog empty = logs.getOrCreate(tp, topicId, true);
         logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
+        logs.withholdIfOutdated(tp);
         return empty;
     }
 

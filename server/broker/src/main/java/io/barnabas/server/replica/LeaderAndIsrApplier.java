@@ -18,6 +18,7 @@ import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.partition.PartitionState;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.HashSet;
 import java.util.List;
@@ -223,7 +224,9 @@ final class LeaderAndIsrApplier {
     }
 
     private void tellFetchers(HostedPartition hosted, boolean isNew) {
-        if (hosted.partition().state() instanceof Follower follower && follower.leaderId() >= 0) {
+        if (hosted.partition().state() instanceof Follower follower
+                && follower.leaderId() >= 0
+                && !hosted.partition().isWithheld()) {
             fetchers.follow(hosted, hosted.topicId(), follower.leaderId(), follower.leaderEpoch());
         } else if (!isNew) {
             fetchers.unfollow(hosted.partition().topicPartition());
@@ -272,7 +275,11 @@ final class LeaderAndIsrApplier {
                 hosted.onTopicId(topicId);
             }
             setAsideIfForked(partition.topicPartition(), log, leaderAndIsr);
+            boolean withheld = logs.repair(partition.topicPartition())
+                    .filter(LogRepair::isWithheld)
+                    .isPresent();
             hosted.owner().executeAndWait(() -> {
+                partition.setWithheld(withheld);
                 if (leaderAndIsr.leaderId() == brokerId) {
                     partition.makeLeader(leaderAndIsr, log);
                 } else {

@@ -9,6 +9,8 @@ import io.barnabas.storage.log.LogDirAtStart;
 import io.barnabas.storage.log.LogManager;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.log.ReplacedLog;
+import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +121,55 @@ public class LogManagerLogs implements PartitionLogs {
                     topicPartition,
                     stray,
                     reason);
+            // Without a topic id, nothing could prove that a later log is its copy.
+            if (log.repair().isWithheld() && log.topicId().isPresent()) {
+                try {
+                    long end = log.logEndOffset();
+                    new ReplacedLog(end, log.epochForOffset(end - 1))
+                            .write(stray, log.topicId().get());
+                } catch (IOException e) {
+                    LOG.warn("{} has erased records, and stays until you delete it: {}", stray, e.toString());
+                }
+            }
         });
+    }
+
+    @Override
+    public void withholdIfOutdated(TopicPartition topicPartition) {
+        logManager.getLog(topicPartition).ifPresent(log -> {
+            boolean outdated;
+            try {
+                outdated = logManager.upkeep().hook().isOutdated(log);
+            } catch (IOException e) {
+                // The role comes again, and a full disk may have room by then.
+                log.repair().setWithheld(true);
+                throw log.failed("Error while writing the erasure mark of " + topicPartition, e);
+            }
+            if (outdated && !log.repair().isWithheld()) {
+                LOG.warn(
+                        "{} is older than an erasure of its topic, and is not served. It is copied anew when another"
+                                + " replica leads. If none can, use kafka-erase.sh --accept-restored. See \"Restored"
+                                + " disks\" in docs/erasure.md",
+                        log.directory());
+            }
+            log.repair().setWithheld(outdated);
+        });
+    }
+
+    @Override
+    public void deleteReplaced(Predicate<TopicPartition> isInSync) {
+        for (StrayDir stray : logManager.upkeep().strays()) {
+            UnifiedLog copy = logManager.getLog(stray.partition()).orElse(null);
+            try {
+                if (copy != null
+                        && isInSync.test(stray.partition())
+                        && logManager.upkeep().deleteIfCopied(stray, copy)) {
+                    LOG.info("Deleted {}, because the new copy of its log is in sync", stray.path());
+                }
+            } catch (IOException | ApiException e) {
+                LOG.warn("{} stays until the next check: {}", stray.path(), e.toString());
+            }
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Gives {@link ReplicaManager} access to the logs of this broker. Methods may access the disk. */
 public interface PartitionLogs {
@@ -112,6 +113,16 @@ public interface PartitionLogs {
      * @param inSync the number of in-sync replicas, which this broker is not among
      */
     default void deleteIfOutdated(TopicPartition topicPartition, Uuid topicId, int inSync) {}
+
+    /**
+     * Decides whether the partition's log is {@link LogRepair#isWithheld withheld}. Call it before a new log gets records.
+     *
+     * @throws io.barnabas.common.protocol.ApiException KAFKA_STORAGE_ERROR
+     */
+    default void withholdIfOutdated(TopicPartition topicPartition) {}
+
+    /** Deletes the withheld logs that were set aside, if their new copies are in sync and have their records. */
+    default void deleteReplaced(Predicate<TopicPartition> isInSync) {}
 
     /** Tells which records the partition's log lacks. Empty if there is no log. It does not access the disk. */
     default Optional<LogRepair> repair(TopicPartition topicPartition) {

@@ -86,6 +86,7 @@ public final class StrayLogs {
 
     /** Asks the store and the leaders only if the metadata shows a stray log. */
     void check() {
+        logs.deleteReplaced(this::isInSync);
         if (!lastCheck.isDone()) {
             return;
         }
@@ -222,6 +223,11 @@ public final class StrayLogs {
                 && partition.replicas().contains(brokerId)
                 && partition.leader() >= 0
                 && partition.leader() != brokerId;
+    }
+
+    private boolean isInSync(TopicPartition tp) {
+        PartitionImage partition = metadata.image().partition(tp);
+        return partition != null && partition.isr().contains(brokerId);
     }
 
     private boolean hasMoved(TopicPartition tp, Uuid topicId) {

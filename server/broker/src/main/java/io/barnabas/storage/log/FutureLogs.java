@@ -71,6 +71,8 @@ final class FutureLogs {
             UnifiedLog log = opener.open(dir, tp, directory, config);
             log.truncateFullyAndStartAt(present.logStartOffset());
             present.topicId().ifPresent(log::assignTopicId);
+            // Not at the end of the move: the copy may get records that are erased from the original meanwhile.
+            log.repair().updateErasureMark(none -> present.repair().erasureMark());
             logs.put(tp, log);
             LOG.info(
                     "Created a copy of the log for partition {} in {} to replace {}",

@@ -25,6 +25,11 @@ public interface LoadHook {
         return false;
     }
 
+    /** Whether the log is older than a finished erasure of its topic. Called before each role, and may write the log's mark. */
+    default boolean isOutdated(UnifiedLog log) throws IOException {
+        return false;
+    }
+
     /** If it throws, the log stays offline until a later attempt succeeds. */
     void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException;
 }

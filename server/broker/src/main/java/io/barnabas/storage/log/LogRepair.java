@@ -18,12 +18,13 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs an open log whose files another program has removed. Its directory, key, topic id, indexes and open segments are written
- * again. Other segments become {@link LogGaps gaps}, and the log is damaged until its start has passed them. Thread-safe.
+ * Repairs an open log whose files another program has removed. Its directory, key, topic id, erasure mark, indexes and open segments
+ * are written again. Other segments become {@link LogGaps gaps}, and the log is damaged until its start has passed them. Thread-safe.
  */
 public final class LogRepair {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
@@ -44,6 +45,9 @@ public final class LogRepair {
     /** The offset of the mark {@link LogFileNames#INCOMPLETE}; -1 without one. */
     private volatile long incompleteBelow = -1;
 
+    private volatile ErasureMark erasureMark = ErasureMark.NONE;
+    private volatile boolean withheld;
+
     LogRepair(LogState log, LogTopicId topicId, LogFlush flush, SegmentReplacements replacements) {
         this.log = log;
         this.local = log.local;
@@ -53,7 +57,10 @@ public final class LogRepair {
     }
 
     /** Reads the marks among the names of the log's files. */
-    void onLoaded(List<String> names) {
+    void onLoaded(List<String> names) throws IOException {
+        if (names.contains(ErasureMark.NAME)) {
+            erasureMark = ErasureMark.read(local.directory());
+        }
         incompleteBelow = names.stream()
                 .filter(name -> name.endsWith(LogFileNames.INCOMPLETE))
                 .mapToLong(LogFileNames::offset)
@@ -120,8 +127,43 @@ public final class LogRepair {
         }
     }
 
-    /** Marks the copy in another log directory as incomplete if this log is. */
+    public ErasureMark erasureMark() {
+        return erasureMark;
+    }
+
+    /** Returns when the new mark is on the device. Changes run one at a time. */
+    public void updateErasureMark(UnaryOperator<ErasureMark> change) throws IOException {
+        synchronized (local.directoryLock()) {
+            ErasureMark next = change.apply(erasureMark);
+            if (!next.equals(erasureMark) && !log.isClosed()) {
+                next.write(local.directory());
+                erasureMark = next;
+            }
+        }
+    }
+
+    /** Whether the log was older than a finished erasure at its last role. It is not served then. */
+    public boolean isWithheld() {
+        return withheld;
+    }
+
+    /** While it is withheld, the controller is asked for the role again and again. */
+    public void setWithheld(boolean isWithheld) {
+        boolean begins = isWithheld && !withheld;
+        withheld = isWithheld;
+        if (begins) {
+            askForRole();
+        }
+    }
+
+    /** Whether a later role may end a problem of this log. */
+    boolean awaitsRole() {
+        return hasGaps() || isIncomplete() || withheld;
+    }
+
+    /** Marks the copy in another log directory as incomplete or withheld if this log is. */
     public void passMarkTo(LogRepair copy) {
+        copy.setWithheld(withheld);
         if (isIncomplete()) {
             copy.markIncomplete(incompleteBelow);
         }
@@ -178,7 +220,13 @@ public final class LogRepair {
                 return false;
             }
         }
-        return !topicId.isMissing(names) && (local.key() == null || names.contains(TopicKeyFile.NAME));
+        return !topicId.isMissing(names)
+                && !lacksErasureMark(names)
+                && (local.key() == null || names.contains(TopicKeyFile.NAME));
+    }
+
+    private boolean lacksErasureMark(Set<String> names) {
+        return !erasureMark.equals(ErasureMark.NONE) && !names.contains(ErasureMark.NAME);
     }
 
     private static boolean lacks(Set<String> names, Path file) {
@@ -252,6 +300,10 @@ public final class LogRepair {
             if (key != null && !names.contains(TopicKeyFile.NAME)) {
                 onRestore(local.directory().resolve(TopicKeyFile.NAME));
                 log.logDir().keys().store(log.logDir(), local.directory(), key);
+            }
+            if (lacksErasureMark(names)) {
+                onRestore(local.directory().resolve(ErasureMark.NAME));
+                erasureMark.write(local.directory());
             }
         }
         if (topicId.isMissing(names)) {

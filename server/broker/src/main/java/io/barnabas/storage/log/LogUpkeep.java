@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
@@ -109,11 +110,15 @@ public final class LogUpkeep {
     /** Asks the controller for the roles while some of these logs lack records. Call it once a second. */
     void reportGaps(Collection<UnifiedLog> logs) {
         for (LogDir dir : dirs.online()) {
-            if (dir.isGapReportDue(
-                    () -> logs.stream().map(UnifiedLog::repair).anyMatch(log -> log.hasGaps() || log.isIncomplete()))) {
+            if (dir.isGapReportDue(() -> logs.stream().map(UnifiedLog::repair).anyMatch(LogRepair::awaitsRole))) {
                 askForRoles.run();
             }
         }
+    }
+
+    /** Has the controller send all roles again. It does not block. */
+    public void askForRoles() {
+        askForRoles.run();
     }
 
     /** While this is false, no log directory gets the marker of a clean shutdown. */
@@ -209,6 +214,24 @@ public final class LogUpkeep {
                 dir,
                 stray.path(),
                 () -> open(dir, stray.path(), stray.partition().topic(), false, work));
+    }
+
+    /** Deletes a stray directory if it is a {@link ReplacedLog} whose last record the copy has committed. Returns whether it did. */
+    public boolean deleteIfCopied(StrayDir stray, UnifiedLog copy) throws IOException {
+        ReplacedLog old = ReplacedLog.read(stray.path(), copy.topicId().orElse(Uuid.ZERO_UUID))
+                .orElse(null);
+        if (old == null
+                || copy.highWatermark() < old.endOffset()
+                || copy.repair().awaitsRole()) {
+            return false;
+        }
+        if (copy.logStartOffset() < old.endOffset() && copy.epochForOffset(old.endOffset() - 1) != old.lastEpoch()) {
+            // The leader has other records there.
+            return false;
+        }
+        copy.flush();
+        return copy.recoveryPoint() >= old.endOffset()
+                && dirOf(stray).strays().tryChange(stray.path(), () -> LocalLog.deleteTree(stray.path()));
     }
 
     private LogDir dirOf(StrayDir stray) {

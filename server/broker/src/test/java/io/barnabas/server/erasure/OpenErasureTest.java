@@ -49,7 +49,8 @@ class OpenErasureTest {
                 BROKER,
                 progress(END, BROKER),
                 KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
-                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM));
+                new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
+                new LogAges(logs.manager));
     }
 
     private static Progress progress(long end, int replica) {
@@ -94,6 +95,28 @@ class OpenErasureTest {
 
         assertTrue(round().isSigned());
         assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldNotSignBeforeTheLogHasItsMark() throws IOException {
+        Files.createDirectories(logs.log().directory().resolve("erasure.mark.tmp/obstacle"));
+
+        Receipt receipt = round();
+
+        assertFalse(receipt.isSigned());
+        assertTrue(receipt.problem().contains("mark cannot be written"), receipt.problem());
+    }
+
+    @Test
+    void shouldMarkALogThatWasErasedAtTheStartOnlyWhenItCannotCopyTheKeysAnyMore() throws IOException {
+        erasure.update(progress(Erasure.UNFIXED, BROKER));
+        erasure.eraseAtStart(logs.log(), () -> false);
+        assertTrue(logs.log().repair().erasureMark().further().isEmpty());
+
+        erasure.update(progress(END, BROKER));
+
+        assertTrue(round().isSigned());
+        assertFalse(logs.log().repair().erasureMark().further().isEmpty());
     }
 
     @Test

@@ -208,6 +208,15 @@ class PermissionMatrixTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"topic_Read, true", "topic_Delete, false"})
+    void shouldAcceptRestoredLogsOnlyWithDelete(String client, boolean refused) {
+        ApiMessage request =
+                new EraseRecordsRequestData().setAcceptRestored(true).setTopics(List.of("t"));
+
+        assertEquals(refused, askAs(client, ApiKeys.ERASE_RECORDS, request).failure != null);
+    }
+
     private static FakeContext askAs(String client, ApiKeys api, ApiMessage request) {
         return new FakeContext(api, 0)
                 .authorizedBy(new NamedClient(client))

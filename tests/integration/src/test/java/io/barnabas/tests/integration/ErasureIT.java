@@ -18,6 +18,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.tests.integration.KeyedRecords.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -243,6 +246,80 @@ class ErasureIT {
 
         // Then
         records.assertServed("returning");
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldNotServeLogsThatWereRestoredFromBeforeAnErasure() throws IOException {
+        // Given: a backup has one replica of a topic, and both replicas of another
+        String person = "person-grace";
+        for (String topic : List.of("one-restored", "all-restored")) {
+            cluster.create(topic, List.of(List.of(2, 1)), Map.of());
+            records.write(topic, "none", 70, withOthers(person));
+            records.forget(topic, entry -> entry.key().equals(person));
+        }
+        Map<Path, byte[]> backup = new HashMap<>();
+        for (Path segment : List.of(
+                cluster.segments("one-restored", 2).get(0),
+                cluster.segments("all-restored", 1).get(0),
+                cluster.segments("all-restored", 2).get(0))) {
+            filesIn(segment.getParent()).forEach(file -> backup.put(file, Marks.read(file)));
+        }
+        expect(0, erase("--topic one-restored --topic all-restored --key " + person + " --execute"));
+
+        // When
+        cluster.broker(2).terminate();
+        cluster.broker(1).terminate();
+        restore(backup);
+        cluster.launch(1, BARNABAS);
+        cluster.start(2, BARNABAS);
+        cluster.broker(1).awaitStarted();
+
+        // Then the single replica is copied anew
+        admin.awaitInSync("one-restored", 2);
+        admin.electPreferred("one-restored");
+        records.assertServed("one-restored");
+        expect(0, erase("--topic all-restored --key " + person), "Found 10 records", "1,2");
+        expect(
+                1,
+                cluster.command("kafka-doctor.sh", "--topic all-restored"),
+                "all-restored-0 leads",
+                "--accept-restored");
+
+        // When
+        expect(0, erase("--topic all-restored --accept-restored"), "Accepted all-restored-0 on broker 1.");
+        admin.awaitInSync("all-restored", 2);
+        expect(0, erase("--topic all-restored --key " + person + " --execute --reference T-1"), "Receipts: 2 of 2");
+
+        // Then
+        records.assertServed("all-restored");
+        expect(0, erase("--export"), "\"reference\":\"T-1\"");
+        Await.until("the old logs are deleted", LIMIT, () -> cluster.brokers.brokers().stream()
+                .limit(2)
+                .allMatch(broker ->
+                        Marks.files(broker, ".*-restored-0\\..*-stray/.*").isEmpty()));
+        Marks.assertNowhere(cluster.brokers, person);
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    private static void restore(Map<Path, byte[]> backup) throws IOException {
+        for (Path directory :
+                backup.keySet().stream().map(Path::getParent).distinct().toList()) {
+            for (Path file : filesIn(directory)) {
+                Files.delete(file);
+            }
+            // The backup was made while the broker ran.
+            Files.deleteIfExists(directory.resolveSibling(".kafka_cleanshutdown"));
+            Files.deleteIfExists(directory.resolveSibling("recovery-point-offset-checkpoint"));
+        }
+        for (Map.Entry<Path, byte[]> file : backup.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
     }
 
     private static void moveTo(String topic, int broker) {

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class ErasureRules extends Invariant {
     private final Map<Uuid, Request> requests = new LinkedHashMap<>();
     private final Map<Integer, Start> starts = new HashMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
+
+    /** The brokers that had a log, but no replica, when an erasure became done. No disk is restored, so only these logs can be older. */
+    private final Map<PartitionHistory, Set<Integer>> leftovers = new HashMap<>();
 
     private static final class Request {
         final Map<PartitionHistory, ErasedKeys> partitions = new LinkedHashMap<>();
@@ -144,7 +148,17 @@ public final class ErasureRules extends Invariant {
                     .filter(broker -> broker.isServing() && !broker.needsRepair())
                     .filter(broker -> histories.store().peek(BrokerIdZNode.path(broker.id())) != null)
                     .forEach(request.clean::add);
+            request.partitions.keySet().forEach(this::noteLeftovers);
             checkDone(request);
+        }
+    }
+
+    private void noteLeftovers(PartitionHistory history) {
+        List<Integer> replicas = histories.replicas(history);
+        for (SimBroker broker : histories.brokers()) {
+            if (!replicas.contains(broker.id()) && histories.log(broker.id(), history) != null) {
+                leftovers.computeIfAbsent(history, each -> new HashSet<>()).add(broker.id());
+            }
         }
     }
 
@@ -217,6 +231,12 @@ public final class ErasureRules extends Invariant {
 
     @Override
     void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
+        if (log.real().repair().isWithheld()) {
+            count("withheld logs");
+            if (!leftovers.getOrDefault(history, Set.of()).contains(brokerId)) {
+                violated("broker " + brokerId + " withholds its log of " + history + ", which has missed no erasure");
+            }
+        }
         List<ErasedKeys> due = starts.get(brokerId).unsigned().remove(history);
         for (ErasedKeys erased : due == null ? List.<ErasedKeys>of() : due) {
             count("erasures at a start");

@@ -23,6 +23,7 @@ import io.barnabas.server.loop.Loop;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -75,6 +76,13 @@ public final class ErasureHandlers {
 
     private CompletableFuture<? extends ApiMessage> erase(RequestContext context, EraseRecordsRequestData request) {
         String principal = context.principal().toString();
+        if (request.acceptRestored()) {
+            requireDelete(context, request.topics());
+            return CompletableFuture.supplyAsync(
+                    () -> new EraseRecordsResponseData()
+                            .setAccepted(requests.acceptRestored(Set.copyOf(request.topics()), principal)),
+                    slowWork);
+        }
         if (!request.abandon()) {
             requireDelete(context, request.topics());
             return stored(requests.erase(request, principal)).thenApply(nothing -> new EraseRecordsResponseData());

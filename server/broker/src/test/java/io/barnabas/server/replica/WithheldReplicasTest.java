@@ -1,0 +1,237 @@
+package io.barnabas.server.replica;
+
+import static io.barnabas.server.replica.ReplicaFixture.TOPIC_ID;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.LeaderAndIsrRequestData;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Batches;
+import io.barnabas.partition.Partition;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.storage.log.ErasureMark;
+import io.barnabas.storage.log.LoadHook;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogManager;
+import io.barnabas.storage.log.LogManagerSettings;
+import io.barnabas.storage.log.ManualScheduler;
+import io.barnabas.storage.log.UnifiedLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The roles of broker 0, whose log of three records is older than its topic's only erasure. */
+class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
+    private static final TopicPartition TP = new TopicPartition("orders", 0);
+    private static final ErasureMark CURRENT = new ErasureMark(1, Set.of());
+
+    @TempDir
+    Path root;
+
+    private final FakePeers peers = new FakePeers();
+    private LogManager manager;
+    private PartitionLogs logs;
+    private LeaderAndIsrApplier applier;
+    private Partition partition;
+    private boolean otherServes;
+
+    @Override
+    public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
+        return otherServes ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset) {
+        return isWhole(broker, tp);
+    }
+
+    @Override
+    public boolean hasWork(TopicPartition tp) {
+        return false;
+    }
+
+    @Override
+    public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
+
+    @Override
+    public boolean isOutdated(UnifiedLog log) throws IOException {
+        log.repair().updateErasureMark(mark -> log.size() == 0 ? CURRENT : mark);
+        return !log.repair().erasureMark().equals(CURRENT);
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        manager = new LogManager(
+                LogManagerSettings.defaults(List.of(root.resolve("a"), root.resolve("b"))),
+                LogConfig.of(Map.of()),
+                new ManualScheduler(),
+                Time.SYSTEM);
+        manager.upkeep().beforeServing(this);
+        manager.startup(topic -> Map.of());
+        manager.getOrCreateLog(TP, Optional.of(TOPIC_ID));
+        commitThree(0);
+        logs = new LogManagerLogs(manager, new TopicOverrides(null, 1));
+        DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
+        damaged.setOthers(this);
+        partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
+        PartitionRegistry registry = new PartitionRegistry(new MetadataCache());
+        applier = new LeaderAndIsrApplier(
+                0,
+                registry,
+                logs,
+                new WaitingRoles(0),
+                peers,
+                new AwaitedFollowers(() -> 0),
+                damaged,
+                tp -> new HostedPartition(
+                        partition,
+                        new PartitionOwner(Runnable::run, () -> 0, partition::log),
+                        registry.trafficOf(tp.topic(), new BrokerTraffic(new Metrics())),
+                        null,
+                        new RefusedFirstBatches(() -> 0)));
+    }
+
+    @AfterEach
+    void close() {
+        manager.close();
+    }
+
+    private UnifiedLog log() {
+        return manager.getLog(TP).orElseThrow();
+    }
+
+    private void commitThree(int leaderEpoch) {
+        for (int i = 0; i < 3; i++) {
+            log().appendAsLeader(Batches.of("value"), leaderEpoch);
+        }
+        log().updateHighWatermark(log().logEndOffset());
+    }
+
+    private Errors tell(int leader, Integer... isr) {
+        LeaderAndIsrRequestData request = ReplicaFixture.leaderAndIsr(1, leader, 1, List.of(isr), 0);
+        request.topicStates().get(0).partitionStates().get(0).setReplicas(List.of(0, 1));
+        return Errors.forCode(applier.apply(request, (short) 7)
+                .topics()
+                .get(0)
+                .partitionErrors()
+                .get(0)
+                .errorCode());
+    }
+
+    private void assertNotServed() {
+        assertThrows(ApiException.class, () -> partition.offsetSnapshot(-1));
+        assertThrows(ApiException.class, () -> partition.appendAsLeader(Batches.of("value"), (short) 1));
+    }
+
+    private int straysAfterACheck(boolean inSync) {
+        logs.deleteReplaced(tp -> inSync);
+        manager.lookForRoom();
+        return manager.upkeep().strays().size();
+    }
+
+    @Test
+    void shouldRemainACandidateAndKeepTheLeadWithoutServingUntilItIsAccepted() throws IOException {
+        assertEquals(Errors.NONE, tell(-1, 0));
+        assertEquals(3, partition.logEnd(1).endOffset());
+        assertNotServed();
+
+        otherServes = true;
+        assertEquals(Errors.NONE, tell(0, 0));
+        assertEquals(Errors.NONE, tell(0, 0));
+        assertNotServed();
+
+        log().repair().updateErasureMark(mark -> CURRENT);
+        tell(0, 0);
+        assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+    }
+
+    @Test
+    void shouldLeaveTheIsrOnlyBesideAReplicaThatServes() {
+        tell(0, 0, 1);
+        assertEquals(Errors.NONE, tell(0, 0, 1));
+        assertNotServed();
+
+        otherServes = true;
+        tell(0, 0, 1);
+
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(0, 0, 1));
+    }
+
+    @Test
+    void shouldKeepItsLogAndFetchNothingUntilTheLeaderServes() {
+        // Given
+        int[] askedForRoles = {0};
+        manager.setRoomListener(() -> askedForRoles[0]++);
+
+        // When
+        tell(1, 1);
+        tell(1, 1);
+        manager.lookForRoom();
+
+        // Then
+        assertNotServed();
+        assertEquals(3, log().logEndOffset());
+        assertFalse(peers.told.toString().contains("follow orders-0 of"), peers.told::toString);
+        assertEquals(1, askedForRoles[0]);
+    }
+
+    @Test
+    void shouldBeCopiedAnewAndKeepTheOldLogUntilTheCopyIsInSync() {
+        otherServes = true;
+        tell(1, 1);
+
+        tell(1, 1);
+
+        assertEquals(0, log().logEndOffset());
+        assertEquals(CURRENT, log().repair().erasureMark());
+        assertEquals("follow orders-0 of 1 in epoch 1", peers.told.get(peers.told.size() - 1));
+        assertEquals(1, straysAfterACheck(true));
+        commitThree(0);
+        assertEquals(1, straysAfterACheck(false));
+        assertEquals(0, straysAfterACheck(true));
+    }
+
+    @Test
+    void shouldKeepTheOldLogIfTheLeaderHasOtherRecords() {
+        otherServes = true;
+        tell(1, 1);
+        tell(1, 1);
+
+        commitThree(1);
+
+        assertEquals(1, straysAfterACheck(true));
+    }
+
+    @Test
+    void shouldMoveToAnotherDirectoryWithTheMarkThatItHadWhenTheMoveBegan() throws IOException {
+        // Given
+        log().repair().updateErasureMark(mark -> CURRENT);
+        LogMove move = logs.beginMove(
+                log(),
+                root.resolve(log().logDir().path().endsWith("a") ? "b" : "a").toString(),
+                moved -> {});
+        move.append(move.read(100_000));
+        log().repair().updateErasureMark(mark -> new ErasureMark(2, Set.of()));
+
+        // When
+        assertTrue(move.maybeFinish());
+
+        // Then
+        assertEquals(CURRENT, log().repair().erasureMark());
+    }
+}
