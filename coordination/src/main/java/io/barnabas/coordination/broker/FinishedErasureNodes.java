@@ -1,6 +1,7 @@
 package io.barnabas.coordination.broker;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
@@ -52,8 +53,18 @@ final class FinishedErasureNodes {
         });
     }
 
-    /** The writes that add an erasure to those of its topics which still exist. */
+    /** The writes that add an erasure to those of its topics which still exist. None if a broker has signed without marks. */
     CompletableFuture<List<Write>> writesToAdd(Progress done) {
+        Uuid id = done.erasure().id();
+        return Futures.values(done.reports().keySet().stream()
+                        .map(broker -> store.get(ErasureZNode.reportPath(id, broker))
+                                .thenApply(node -> ErasureZNode.hasMarks(id, broker, node.data())))
+                        .toList())
+                .thenCompose(marks ->
+                        marks.contains(false) ? CompletableFuture.completedFuture(List.of()) : additions(done));
+    }
+
+    private CompletableFuture<List<Write>> additions(Progress done) {
         List<Erasure.Topic> topics = done.erasure().topics().stream()
                 .filter(topic -> done.replicas().containsKey(new TopicPartition(topic.name(), 0)))
                 .toList();

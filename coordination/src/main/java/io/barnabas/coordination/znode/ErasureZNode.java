@@ -130,8 +130,14 @@ public final class ErasureZNode {
         Map<String, Object> json = versioned();
         json.put("revision", report.revision());
         json.put("confirms", report.confirms());
+        json.put("marks", true);
         json.put("topics", topics);
         return Json.bytes(json);
+    }
+
+    /** Whether the broker of a report marks its logs before it signs. Earlier versions did not. */
+    public static boolean hasMarks(Uuid id, int broker, byte @Nullable [] report) {
+        return Fields.of(reportPath(id, broker), report).has("marks");
     }
 
     public static Report decodeReport(Uuid id, int broker, byte @Nullable [] data) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Json;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
@@ -16,6 +17,7 @@ import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.store.Futures;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -130,6 +132,7 @@ class ErasureStoreTest {
         assertEquals(List.of(), erasures.open().join());
         assertEquals(Map.of(1, report), read().reports());
         assertEquals("GDPR-17", read().erasure().reference());
+        assertEquals(Set.of("t"), erasures.finished().join().keySet());
         assertThrows(CompletionException.class, this::sign);
     }
 
@@ -187,6 +190,18 @@ class ErasureStoreTest {
                 .join();
 
         // Then
+        assertEquals(Map.of(), erasures.finished().join());
+    }
+
+    @Test
+    void shouldNotRememberAnErasureThatABrokerOfAnEarlierVersionHasSigned() {
+        sign();
+        server.write(List.of(Write.create(
+                ErasureZNode.reportPath(ID, 2), Json.bytes(Map.of("version", 1, "revision", 1, "confirms", -1)))));
+
+        erasures.end(read(), State.DONE, 9).join();
+
+        assertEquals(State.DONE, read().erasure().state());
         assertEquals(Map.of(), erasures.finished().join());
     }
 
