@@ -202,7 +202,7 @@ class OpenErasureTest {
     }
 
     @Test
-    void shouldReportADamagedIndexAndGoOn() throws IOException {
+    void shouldEraseASegmentWhoseTransactionIndexWasDamaged() throws IOException {
         logs.append(30, "alice");
         logs.close();
         Path first = logs.root.resolve("orders-0/00000000000000000000.log");
@@ -214,8 +214,7 @@ class OpenErasureTest {
 
         erasure.eraseAtStart(logs.log(), () -> false);
 
-        assertTrue(round().problem().contains("cannot be rewritten"));
-        Files.write(first, new byte[0]);
+        assertTrue(round().isSigned());
         assertFalse(logs.isOnDisk("alice"));
     }
 
