@@ -74,6 +74,8 @@ final class EmptyBatches {
                 }
                 next = batch.nextOffset();
             }
+            // A cursor also ends at a damaged length. This throws then, so that the rest of the segment is not skipped.
+            segment.translateOffset(next);
         }
         return Math.max(startOffset, next - 1);
     }

@@ -16,6 +16,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.KeyHashes;
@@ -28,6 +29,7 @@ import io.barnabas.common.record.TimestampType;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -236,6 +238,21 @@ class ErasedLogTest {
         logs.close();
         logs.start().log().updateHighWatermark(40);
         assertEquals(expected, responses(logs.log(), isolation));
+    }
+
+    @Test
+    void shouldNotSkipDamageBehindEmptyBatches() throws IOException {
+        // Given that the batch at offset 30 claims to be longer than its segment
+        eraseRuns();
+        LogSegment segment = logs.log().state.local.segments().floor(30);
+        int length = segment.translateOffset(30).position() + Long.BYTES;
+        byte[] bytes = Files.readAllBytes(segment.logFile());
+        bytes[length + 1] = 1;
+        Files.write(segment.logFile(), bytes);
+
+        // When, then
+        assertThrows(
+                CorruptRecordException.class, () -> logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true));
     }
 
     @Test
