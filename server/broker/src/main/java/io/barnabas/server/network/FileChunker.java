@@ -40,6 +40,11 @@ final class FileChunker extends ChannelDuplexHandler {
         this.allFiles = allFiles;
     }
 
+    /** Whether parts of a response are still in this handler, and not in the channel's buffer. */
+    static boolean holdsBack(ChannelOutboundBuffer outbound) {
+        return !outbound.getUserDefinedWritability(WRITABILITY);
+    }
+
     private boolean isRead(Object message) {
         return message instanceof SharedFileRegion region && (allFiles || region.file() instanceof EncryptedChannel);
     }

@@ -46,7 +46,7 @@ final class UnsentResponses {
         writtenBufferBytes = 0;
         channel.flush();
         ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
-        if (outbound == null || outbound.isEmpty()) {
+        if (outbound == null || (outbound.isEmpty() && !FileChunker.holdsBack(outbound))) {
             timer.onFlushed();
             return true;
         }
@@ -63,9 +63,14 @@ final class UnsentResponses {
             buffers.release();
         });
         endRequests(pools.responseHeap().claim(user, heapBytes), sent);
-        // Not through the pipeline, because TLS would encrypt it.
-        channel.unsafe().write(Unpooled.EMPTY_BUFFER, sent);
-        channel.unsafe().flush();
+        if (FileChunker.holdsBack(outbound)) {
+            // It is flushed after the last piece.
+            channel.write(Unpooled.EMPTY_BUFFER, sent);
+        } else {
+            // Not through the pipeline, because TLS would encrypt it.
+            channel.unsafe().write(Unpooled.EMPTY_BUFFER, sent);
+            channel.unsafe().flush();
+        }
         return true;
     }
 
