@@ -10,12 +10,15 @@ import java.util.Set;
 
 /**
  * Memory that users share, and that none of them can use up. A user gets more only if it then has at most what was free before.
- * So a single user has about half of it. Thread-safe.
+ * So a single user has about half of it. Two users can take all of it, so each may have a small part even then. Thread-safe.
  *
  * <p>A claim that fits overtakes those that wait. The requests that hold the memory may be waiting for it, as the members of a
  * group wait for the last one.
  */
 final class FairMemory {
+    /** It takes so many users to double the memory with their small parts. */
+    private static final int SMALL_PARTS = 64;
+
     private final long capacity;
     private final Map<KafkaPrincipal, Long> held = new HashMap<>();
     private final Map<KafkaPrincipal, Set<Claim>> waiting = new LinkedHashMap<>();
@@ -46,7 +49,7 @@ final class FairMemory {
     }
 
     private boolean fits(KafkaPrincipal user, long bytes) {
-        return held.getOrDefault(user, 0L) + bytes <= capacity - usedBytes;
+        return held.getOrDefault(user, 0L) + bytes <= Math.max(capacity - usedBytes, capacity / SMALL_PARTS);
     }
 
     private void count(KafkaPrincipal user, long bytes) {

@@ -31,6 +31,14 @@ class FairMemoryTest {
     }
 
     @Test
+    void shouldGiveAUserALittleWhenOthersHaveTakenEverything() {
+        assertTrue(memory.claim(ALICE, memory.share()).tryTake());
+        assertTrue(memory.claim(BOB, memory.share()).tryTake());
+
+        assertEquals(1, takeAll(KafkaPrincipal.ANONYMOUS));
+    }
+
+    @Test
     void shouldGrantTheLargestClaimBesideSmallOnes() {
         assertTrue(memory.claim(ALICE, 20).tryTake());
         assertTrue(memory.claim(ALICE, memory.share()).tryTake());
