@@ -110,7 +110,10 @@ public final class PartitionAppend {
     }
 
     void unpacked(PendingUnpacking.Unpacked result) {
-        unpacked = result;
+        // At once, because many batches are validated before the first of them is answered.
+        unpacked = result != null && result.failure() instanceof ApiException refusal
+                ? new PendingUnpacking.Unpacked(result.schemas(), null, operation.withFewRecordErrors(refusal))
+                : result;
     }
 
     boolean countsTime() {
@@ -317,7 +320,7 @@ public final class PartitionAppend {
             return;
         } catch (ApiException e) {
             error = e.error();
-            failure = operation.withFewRecordErrors(e);
+            failure = unpacked == null ? operation.withFewRecordErrors(e) : e;
         } catch (RuntimeException e) {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);
             error = Errors.UNKNOWN_SERVER_ERROR;

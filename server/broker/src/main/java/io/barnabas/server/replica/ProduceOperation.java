@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * </pre>
  */
 public abstract class ProduceOperation {
-    /** A record of seven bytes gets an error of two hundred. */
-    private static final int MAX_RECORD_ERRORS = 10_000;
+    /** A compressed record of two bytes gets an error of two hundred. So many fit into the heap that a request has without a claim. */
+    private static final int MAX_RECORD_ERRORS = 100;
 
     private final short requiredAcks;
     private final int timeoutMs;
@@ -78,20 +78,19 @@ public abstract class ProduceOperation {
         throw new IllegalStateException("The records do not come from a producer");
     }
 
-    /** Lists only the first refused record of a batch once the response has many. */
+    /** Lists the refused records for which the response has room, and at least the first. Call it once for each batch. */
     final synchronized ApiException withFewRecordErrors(ApiException failure) {
-        if (!(failure instanceof RecordValidationException refused)
-                || refused.recordErrors().size() <= 1) {
+        if (!(failure instanceof RecordValidationException refused)) {
             return failure;
         }
-        if (recordErrors >= MAX_RECORD_ERRORS) {
-            return new RecordValidationException(
-                    refused.error(),
-                    refused.getMessage(),
-                    refused.recordErrors().subList(0, 1));
-        }
-        recordErrors += refused.recordErrors().size();
-        return failure;
+        int count = Math.min(refused.recordErrors().size(), Math.max(1, MAX_RECORD_ERRORS - recordErrors));
+        recordErrors += count;
+        return count == refused.recordErrors().size()
+                ? failure
+                : new RecordValidationException(
+                        refused.error(),
+                        refused.getMessage(),
+                        refused.recordErrors().subList(0, count));
     }
 
     /** Identifies the connection of the producer. */

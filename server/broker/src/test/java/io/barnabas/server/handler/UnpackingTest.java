@@ -194,19 +194,19 @@ class UnpackingTest {
         assertEquals(Errors.INVALID_RECORD, error(finished(produce)));
     }
 
-    @Test
-    void shouldListALimitedNumberOfRefusedRecords() {
+    @ParameterizedTest
+    @CsvSource({"none", "zstd"})
+    void shouldListALimitedNumberOfRefusedRecords(String codec) {
         create("keyed", Map.of("cleanup.policy", "compact"));
         MemoryRecords[] batches =
-                Stream.generate(() -> batch(2, "none", 1, 1_000)).limit(20).toArray(MemoryRecords[]::new);
+                Stream.generate(() -> batch(2, codec, 1, 60)).limit(20).toArray(MemoryRecords[]::new);
 
         List<PartitionProduceResponse> results = results(produce("alice", "keyed", batches));
 
-        assertEquals(
-                10_010,
-                results.stream()
-                        .mapToInt(result -> result.recordErrors().size())
-                        .sum());
+        List<Integer> listed =
+                results.stream().map(result -> result.recordErrors().size()).toList();
+        assertEquals(List.of(60, 40), listed.subList(0, 2));
+        assertEquals(Collections.nCopies(18, 1), listed.subList(2, 20));
     }
 
     @Test
