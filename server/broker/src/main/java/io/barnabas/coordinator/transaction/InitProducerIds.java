@@ -74,6 +74,9 @@ final class InitProducerIds {
     }
 
     private CoordinatorResult first(InitProducerIdRequest request, Consumer<InitProducerIdResult> reply) {
+        if (!transactions.mayGrow(request.transactionalId(), request.nowMs())) {
+            return refuse(Errors.COORDINATOR_NOT_AVAILABLE, reply);
+        }
         if (!request.hasFreshProducerId()) {
             return CoordinatorResult.answer(() -> reply.accept(InitProducerIdResult.withoutProducerId()));
         }

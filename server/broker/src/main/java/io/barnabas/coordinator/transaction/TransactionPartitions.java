@@ -51,6 +51,9 @@ final class TransactionPartitions {
                 && entry.metadata().partitions().containsAll(partitions)) {
             return CoordinatorResult.answer(() -> reply.accept(Errors.NONE));
         }
+        if (!transactions.mayGrow(transactionalId, nowMs)) {
+            return CoordinatorResult.answer(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+        }
         return writes.write(entry.metadata().withPartitions(partitions, nowMs), () -> {}, reply);
     }
 

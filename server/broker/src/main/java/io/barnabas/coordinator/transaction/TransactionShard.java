@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * exactly once, after the result is committed or has failed. Transactional ids must not be empty.
  */
 public final class TransactionShard implements CoordinatorShard {
-    private final Transactions transactions = new Transactions();
+    private final Transactions transactions;
     private final TransactionMarkers markers;
     private final TransactionEnds ends;
     private final InitProducerIds initProducerIds;
@@ -39,6 +39,7 @@ public final class TransactionShard implements CoordinatorShard {
             CoordinatorTimer timer,
             TransactionMarkers markers) {
         TransactionLogger log = new TransactionLogger(config.brokerId());
+        this.transactions = new Transactions(config.memory(), log);
         TransactionWrites writes = new TransactionWrites(transactions, timer);
         this.markers = markers;
         this.ends = new TransactionEnds(coordinatorEpoch, transactions, writes, markers, timer, log);
@@ -55,6 +56,7 @@ public final class TransactionShard implements CoordinatorShard {
     /** Completes the commits and aborts that a former coordinator prepared. Open transactions end by EndTxn or time-out. */
     @Override
     public void onLoaded(long nowMs) {
+        transactions.setActive(true);
         for (TransactionEntry entry : transactions.all()) {
             entry.onCommitted();
             if (entry.state().isPrepare()) {
@@ -65,6 +67,7 @@ public final class TransactionShard implements CoordinatorShard {
 
     @Override
     public void onUnloaded(Errors error) {
+        transactions.setActive(false);
         markers.close();
     }
 

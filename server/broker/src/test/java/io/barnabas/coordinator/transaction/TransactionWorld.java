@@ -45,6 +45,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     long nextProducerId = 100;
     int terms;
 
+    private final TransactionMemory memory;
     private final List<Bytes> log = new ArrayList<>();
     private long highWatermark;
     private long alarmMs = Long.MAX_VALUE;
@@ -52,6 +53,11 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     private CoordinatorPartition<TransactionShard> partition;
 
     TransactionWorld() {
+        this(new TransactionMemory(1 << 30));
+    }
+
+    TransactionWorld(TransactionMemory memory) {
+        this.memory = memory;
         partition = newPartition();
         lead();
     }
@@ -63,7 +69,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
                 (leaderEpoch, timer) -> {
                     int term = ++terms;
                     return new TransactionShard(
-                            new TransactionConfig(0, MAX_TIMEOUT_MS, EXPIRATION_MS),
+                            new TransactionConfig(0, MAX_TIMEOUT_MS, EXPIRATION_MS, memory),
                             new TopicPartition("__transaction_state", 0),
                             leaderEpoch,
                             timer,

@@ -18,6 +18,7 @@ import io.barnabas.coordinator.transaction.ProducerIdAndEpoch;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionMarker;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
+import io.barnabas.coordinator.transaction.TransactionMemory;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -47,7 +48,7 @@ class TransactionRecordsContractTest {
             written,
             written,
             (epoch, timer) -> new TransactionShard(
-                    new TransactionConfig(0, 900_000, DAY_MS),
+                    new TransactionConfig(0, 900_000, DAY_MS, new TransactionMemory(1 << 20)),
                     new TopicPartition("__transaction_state", 0),
                     epoch,
                     timer,

@@ -15,6 +15,7 @@ import io.barnabas.coordinator.transaction.InitProducerIdResult;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionFilter;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
+import io.barnabas.coordinator.transaction.TransactionMemory;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
 import io.barnabas.metadata.TopicImage;
@@ -82,7 +83,8 @@ public final class TransactionCoordinator {
         TransactionConfig transactionConfig = new TransactionConfig(
                 brokerId,
                 config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
-                config.get(TransactionConfigs.TRANSACTIONAL_ID_EXPIRATION_MS));
+                config.get(TransactionConfigs.TRANSACTIONAL_ID_EXPIRATION_MS),
+                new TransactionMemory(Runtime.getRuntime().maxMemory() / 4));
         this.shards = new CoordinatorShards<>(
                 (partition, epoch, timer) -> new TransactionShard(
                         transactionConfig, partition, epoch, timer, markersOf(partition.partition())),
