@@ -2,7 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.ProducerIdAllocator;
-import io.barnabas.coordinator.group.common.GroupMemory;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.balancer.Balancer;
@@ -103,6 +103,10 @@ public final class BrokerFeatures {
     private final MetadataCache metadataCache;
     private final ReplicaManager replicaManager;
     private final BrokerPorts ports;
+    /** It leaves a margin, because after a failover this broker also loads the groups and transactions of others. */
+    private final CoordinatorMemory coordinatorMemory =
+            new CoordinatorMemory(Runtime.getRuntime().maxMemory() / 4);
+
     private final List<Feature> all;
     private ClusterFeatures clusterFeatures;
     private StoredGroupConfigs groupConfigs;
@@ -252,12 +256,7 @@ public final class BrokerFeatures {
                 brokerId,
                 config,
                 metadataCache,
-                new ModernServices(
-                        groupConfigs,
-                        shareStates,
-                        ports.executors().assignors(),
-                        // After a failover, this broker also loads the groups of others.
-                        new GroupMemory(Runtime.getRuntime().maxMemory() / 4)),
+                new ModernServices(groupConfigs, shareStates, ports.executors().assignors(), coordinatorMemory),
                 shardThreads(ports.executors().groupLoader()),
                 ports.uuids(),
                 ports.metrics());
@@ -305,6 +304,7 @@ public final class BrokerFeatures {
                         endPoints,
                         metadataCache,
                         executors.coordinatorTimers()),
+                coordinatorMemory,
                 ports.metrics());
         transactions.start(replicaManager);
         return new Feature(

@@ -29,6 +29,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.common.CoordinatorTimer;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.coordinator.group.classic.ClassicGroups;
 import io.barnabas.coordinator.group.classic.ClassicProtocol;
@@ -38,7 +39,6 @@ import io.barnabas.coordinator.group.common.GroupDecision;
 import io.barnabas.coordinator.group.common.GroupLogger;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.common.GroupTimers;
-import io.barnabas.coordinator.group.common.ShardMemory;
 import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.MemberCommits;
@@ -90,7 +90,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
             Predicate<String> topicExists,
             ModernPorts ports) {
         this.log = new GroupLogger(config.brokerId(), partition);
-        this.stored = new StoredGroups(new ShardMemory(ports.memory(), log));
+        this.stored = new StoredGroups(new ShardMemory(ports.memory(), text -> log.warn("{}", text)));
         this.classicGroups = new ClassicGroups(stored);
         this.timers = new GroupTimers(timer);
         this.modern = ModernParts.create(ports, stored, timers, log);

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.transaction;
 
+import io.barnabas.coordinator.common.CoordinatorMemory;
+
 /**
  * The settings of the transaction coordinator.
  *
@@ -8,4 +10,4 @@ package io.barnabas.coordinator.transaction;
  * @param expirationMs transactional.id.expiration.ms: the time after which an unused id is removed
  * @param memory shared by all shards of the broker
  */
-public record TransactionConfig(int brokerId, int maxTimeoutMs, long expirationMs, TransactionMemory memory) {}
+public record TransactionConfig(int brokerId, int maxTimeoutMs, long expirationMs, CoordinatorMemory memory) {}

@@ -8,6 +8,7 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.common.CoordinatorTimer;
+import io.barnabas.coordinator.common.ShardMemory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
  * exactly once, after the result is committed or has failed. Transactional ids must not be empty.
  */
 public final class TransactionShard implements CoordinatorShard {
+    private final ShardMemory memory;
     private final Transactions transactions;
     private final TransactionMarkers markers;
     private final TransactionEnds ends;
@@ -39,7 +41,8 @@ public final class TransactionShard implements CoordinatorShard {
             CoordinatorTimer timer,
             TransactionMarkers markers) {
         TransactionLogger log = new TransactionLogger(config.brokerId());
-        this.transactions = new Transactions(config.memory(), log);
+        this.memory = new ShardMemory(config.memory(), text -> log.warn("{}", text));
+        this.transactions = new Transactions(memory);
         TransactionWrites writes = new TransactionWrites(transactions, timer);
         this.markers = markers;
         this.ends = new TransactionEnds(coordinatorEpoch, transactions, writes, markers, timer, log);
@@ -56,7 +59,7 @@ public final class TransactionShard implements CoordinatorShard {
     /** Completes the commits and aborts that a former coordinator prepared. Open transactions end by EndTxn or time-out. */
     @Override
     public void onLoaded(long nowMs) {
-        transactions.setActive(true);
+        memory.setActive(true);
         for (TransactionEntry entry : transactions.all()) {
             entry.onCommitted();
             if (entry.state().isPrepare()) {
@@ -67,7 +70,7 @@ public final class TransactionShard implements CoordinatorShard {
 
     @Override
     public void onUnloaded(Errors error) {
-        transactions.setActive(false);
+        memory.setActive(false);
         markers.close();
     }
 

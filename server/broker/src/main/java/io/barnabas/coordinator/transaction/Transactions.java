@@ -6,6 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.common.ShardMemory;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,47 +19,24 @@ final class Transactions {
 
     private static final long PARTITION_BYTES = 120;
 
-    private static final long WARNING_INTERVAL_MS = 60_000;
-
     /** In the order in which they came, so that the same log has the same consequences. */
     private final Map<String, TransactionEntry> byId = new LinkedHashMap<>();
 
-    private final TransactionMemory memory;
-    private final TransactionLogger log;
-    private long bytes;
-    private boolean active;
-    private long nextWarningMs;
+    private final ShardMemory memory;
 
-    Transactions(TransactionMemory memory, TransactionLogger log) {
+    Transactions(ShardMemory memory) {
         this.memory = memory;
-        this.log = log;
     }
 
-    /** The ids count against the broker's memory from the end of the load to the unload. */
-    void setActive(boolean nowActive) {
-        if (active != nowActive) {
-            memory.add(nowActive ? bytes : -bytes);
-            active = nowActive;
-        }
-    }
-
-    /** Whether a request may add this id, or partitions to it. It warns if not, because the responses have no message. */
+    /** Whether a request may add this id, or partitions to it. */
     boolean mayGrow(String transactionalId, long nowMs) {
-        boolean hasRoom = memory.hasRoom(byId.containsKey(transactionalId));
-        if (!hasRoom && nowMs >= nextWarningMs) {
-            nextWarningMs = nowMs + WARNING_INTERVAL_MS;
-            log.warn(
-                    "Refusing requests of {}, because the heap has no room for more transactional ids or transactions."
-                            + " Lower transactional.id.expiration.ms, or give the brokers more heap",
-                    transactionalId);
-        }
-        return hasRoom;
+        return memory.mayGrow(transactionalId, byId.containsKey(transactionalId), 0, nowMs);
     }
 
     void replay(CoordinatorRecord record) {
         String transactionalId = ((TransactionLogKey) record.key()).transactionalId();
         if (record.isTombstone()) {
-            grow(-bytesOf(byId.remove(transactionalId)));
+            memory.add(-bytesOf(byId.remove(transactionalId)));
             return;
         }
         TransactionMetadata metadata =
@@ -71,14 +49,7 @@ final class Transactions {
         } else {
             entry.onRecord(metadata);
         }
-        grow(bytesOf(entry) - before);
-    }
-
-    private void grow(long change) {
-        bytes += change;
-        if (active) {
-            memory.add(change);
-        }
+        memory.add(bytesOf(entry) - before);
     }
 
     private static long bytesOf(@Nullable TransactionEntry entry) {

@@ -15,9 +15,9 @@ import io.barnabas.common.message.TxnOffsetCommitRequestData;
 import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.coordinator.group.common.GroupConfig;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,7 +37,7 @@ class GroupMemoryTest {
 
     @BeforeEach
     void limitMemory() {
-        runner.memory = new GroupMemory(LIMIT_BYTES);
+        runner.memory = new CoordinatorMemory(LIMIT_BYTES);
         runner.crash();
     }
 
@@ -146,7 +146,7 @@ class GroupMemoryTest {
         sync("live", member, 5_000);
         int partitions = fillWithOffsets();
 
-        runner.memory = new GroupMemory(1_000);
+        runner.memory = new CoordinatorMemory(1_000);
         runner.crash();
 
         assertEquals(Errors.NONE, commit("g", partitions - 1, ""));

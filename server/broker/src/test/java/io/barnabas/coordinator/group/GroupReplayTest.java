@@ -12,12 +12,11 @@ import io.barnabas.common.message.GroupMetadataValue.MemberMetadata;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.common.message.TransactionLogKey;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.coordinator.group.classic.ClassicGroup;
 import io.barnabas.coordinator.group.classic.ClassicGroups;
-import io.barnabas.coordinator.group.common.GroupLogger;
-import io.barnabas.coordinator.group.common.GroupMemory;
-import io.barnabas.coordinator.group.common.ShardMemory;
 import io.barnabas.coordinator.group.common.StoredGroups;
 import io.barnabas.coordinator.group.offsets.OffsetAndMetadata;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +27,7 @@ import org.junit.jupiter.api.Test;
 class GroupReplayTest {
     private static final TopicPartition PARTITION = new TopicPartition("t1", 3);
 
-    private final StoredGroups groups =
-            new StoredGroups(new ShardMemory(new GroupMemory(0), new GroupLogger(0, PARTITION)));
+    private final StoredGroups groups = new StoredGroups(new ShardMemory(new CoordinatorMemory(0), text -> {}));
 
     private ClassicGroup load() {
         ClassicGroups loaded = new ClassicGroups(groups);

@@ -3,12 +3,12 @@ package io.barnabas.coordinator.group;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupConfig;
 import io.barnabas.coordinator.group.common.GroupDecision;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.coordinator.share.ShareStateStore;
@@ -44,7 +44,7 @@ public final class ShardRunner {
     /** Work that waits while {@link #holdBackground} is set. */
     private final Deque<Supplier<Consumer<GroupDecision>>> background = new ArrayDeque<>();
 
-    public GroupMemory memory = new GroupMemory(Long.MAX_VALUE);
+    public CoordinatorMemory memory = new CoordinatorMemory(Long.MAX_VALUE);
     public ShareStateStore shareStates;
     public boolean holdBackground;
     public GroupCoordinatorShard shard;

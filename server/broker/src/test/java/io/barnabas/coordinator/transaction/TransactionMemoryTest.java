@@ -3,6 +3,7 @@ package io.barnabas.coordinator.transaction;
 import static io.barnabas.coordinator.transaction.TransactionWorld.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class TransactionMemoryTest {
     /** It alone exceeds the limit, but not the reserve. */
     private static final String LONG_ID = "x".repeat(5_000);
 
-    private final TransactionMemory memory = new TransactionMemory(10_000);
+    private final CoordinatorMemory memory = new CoordinatorMemory(10_000);
     private final TransactionWorld shard = new TransactionWorld(memory);
     private final TransactionWorld otherShard = new TransactionWorld(memory);
 

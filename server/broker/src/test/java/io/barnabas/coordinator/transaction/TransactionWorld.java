@@ -5,6 +5,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -45,7 +46,7 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     long nextProducerId = 100;
     int terms;
 
-    private final TransactionMemory memory;
+    private final CoordinatorMemory memory;
     private final List<Bytes> log = new ArrayList<>();
     private long highWatermark;
     private long alarmMs = Long.MAX_VALUE;
@@ -53,10 +54,10 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     private CoordinatorPartition<TransactionShard> partition;
 
     TransactionWorld() {
-        this(new TransactionMemory(1 << 30));
+        this(new CoordinatorMemory(1 << 30));
     }
 
-    TransactionWorld(TransactionMemory memory) {
+    TransactionWorld(CoordinatorMemory memory) {
         this.memory = memory;
         partition = newPartition();
         lead();

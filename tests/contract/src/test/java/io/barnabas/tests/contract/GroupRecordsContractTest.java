@@ -15,11 +15,11 @@ import io.barnabas.common.message.SyncGroupRequestData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.modern.ModernPorts;
@@ -58,7 +58,7 @@ class GroupRecordsContractTest {
                     Uuid::randomUuid,
                     topic -> true,
                     new ModernPorts(
-                            () -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(Long.MAX_VALUE))),
+                            () -> MetadataImage.EMPTY, null, null, null, null, new CoordinatorMemory(Long.MAX_VALUE))),
             5000,
             bug -> {
                 throw bug;

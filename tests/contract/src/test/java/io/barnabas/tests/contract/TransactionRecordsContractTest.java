@@ -10,6 +10,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -18,7 +19,6 @@ import io.barnabas.coordinator.transaction.ProducerIdAndEpoch;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionMarker;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
-import io.barnabas.coordinator.transaction.TransactionMemory;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -48,7 +48,7 @@ class TransactionRecordsContractTest {
             written,
             written,
             (epoch, timer) -> new TransactionShard(
-                    new TransactionConfig(0, 900_000, DAY_MS, new TransactionMemory(1 << 20)),
+                    new TransactionConfig(0, 900_000, DAY_MS, new CoordinatorMemory(1 << 20)),
                     new TopicPartition("__transaction_state", 0),
                     epoch,
                     timer,

@@ -8,6 +8,7 @@ import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.message.OffsetCommitKey;
 import io.barnabas.common.message.OffsetCommitValue;
 import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.coordinator.group.offsets.CommittedOffsets;
 import io.barnabas.coordinator.group.offsets.OffsetAndMetadata;
 import java.util.Collections;

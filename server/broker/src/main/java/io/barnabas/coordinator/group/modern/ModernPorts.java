@@ -1,8 +1,8 @@
 package io.barnabas.coordinator.group.modern;
 
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.group.assignor.Assignor;
 import io.barnabas.coordinator.group.common.GroupDecision;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.share.ShareStateStore;
 import io.barnabas.metadata.MetadataImage;
 import java.util.List;
@@ -23,7 +23,7 @@ public record ModernPorts(
         Limits limits,
         Background background,
         ShareStateStore shareStates,
-        GroupMemory memory) {
+        CoordinatorMemory memory) {
     /**
      * All in milliseconds.
      *

@@ -1,7 +1,7 @@
 package io.barnabas.server.coordinator.group;
 
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.group.assignor.Assignor;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.modern.GroupType;
 import io.barnabas.coordinator.group.modern.ModernPorts;
 import io.barnabas.coordinator.share.ShareStateStore;
@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
  * @param assignors computes their assignments
  */
 public record ModernServices(
-        StoredGroupConfigs configs, ShareStateStore shareStates, Executor assignors, GroupMemory memory) {
+        StoredGroupConfigs configs, ShareStateStore shareStates, Executor assignors, CoordinatorMemory memory) {
     ModernPorts ports(KafkaConfig config, MetadataCache metadata, ModernPorts.Background background) {
         return new ModernPorts(metadata::image, this::timing, limits(config), background, shareStates, memory);
     }

@@ -8,6 +8,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.coordination.ProducerIdAllocator;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.group.GroupPartitioner;
 import io.barnabas.coordinator.transaction.InitProducerIdRequest;
@@ -15,7 +16,6 @@ import io.barnabas.coordinator.transaction.InitProducerIdResult;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionFilter;
 import io.barnabas.coordinator.transaction.TransactionMarkers;
-import io.barnabas.coordinator.transaction.TransactionMemory;
 import io.barnabas.coordinator.transaction.TransactionRecords;
 import io.barnabas.coordinator.transaction.TransactionShard;
 import io.barnabas.metadata.TopicImage;
@@ -63,6 +63,7 @@ public final class TransactionCoordinator {
      * @param metadataCache how many partitions {@code __transaction_state} has
      * @param producerIds ids for new transactional ids
      * @param sender takes the markers
+     * @param memory shared with the group coordinator
      * @param metrics gets the values of {@code transaction-coordinator-metrics}
      */
     public TransactionCoordinator(
@@ -72,6 +73,7 @@ public final class TransactionCoordinator {
             ShardThreads threads,
             ProducerIdAllocator producerIds,
             TransactionMarkerSender sender,
+            CoordinatorMemory memory,
             Metrics metrics) {
         this.prefix = "[TransactionCoordinator id=" + brokerId + "] ";
         this.config = config;
@@ -84,7 +86,7 @@ public final class TransactionCoordinator {
                 brokerId,
                 config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
                 config.get(TransactionConfigs.TRANSACTIONAL_ID_EXPIRATION_MS),
-                new TransactionMemory(Runtime.getRuntime().maxMemory() / 4));
+                memory);
         this.shards = new CoordinatorShards<>(
                 (partition, epoch, timer) -> new TransactionShard(
                         transactionConfig, partition, epoch, timer, markersOf(partition.partition())),

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.message.ConsumerGroupHeartbeatRequestData;
 import io.barnabas.common.message.GroupMetadataValue;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.group.ShardRunner;
 import io.barnabas.coordinator.group.assignor.Assignor;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.consumer.Consumers.Classic;
 import io.barnabas.coordinator.group.consumer.Consumers.Client;
@@ -236,7 +236,7 @@ class ConsumerProtocolTest {
     @Test
     void shouldRefuseNewMembersWhileTheGroupsTakeTooMuchMemory() {
         // Given
-        runner.memory = new GroupMemory(100_000);
+        runner.memory = new CoordinatorMemory(100_000);
         runner.crash();
         group.settle(a);
         List<String> many =

@@ -10,11 +10,11 @@ import io.barnabas.common.message.OffsetDeleteRequestData;
 import io.barnabas.common.message.ShareGroupHeartbeatRequestData;
 import io.barnabas.common.message.ShareGroupHeartbeatResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.coordinator.group.ShardRunner;
 import io.barnabas.coordinator.group.common.GroupConfig;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.share.ShareKey;
 import io.barnabas.coordinator.share.ShareState;
@@ -211,7 +211,7 @@ class ShareProtocolTest {
     @Test
     void shouldCountThePartitionsOfEmptyGroupsAgainstTheMemory() {
         // Given
-        runner.memory = new GroupMemory(100_000);
+        runner.memory = new CoordinatorMemory(100_000);
         runner.crash();
         runner.setTopic("t", 500);
         settle("a");

@@ -12,10 +12,10 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.group.GroupCoordinatorShard;
 import io.barnabas.coordinator.group.common.GroupConfig;
-import io.barnabas.coordinator.group.common.GroupMemory;
 import io.barnabas.coordinator.group.common.GroupRecords;
 import io.barnabas.coordinator.group.common.GroupRequest;
 import io.barnabas.coordinator.group.modern.ModernPorts;
@@ -87,7 +87,12 @@ public final class OffsetsPartition implements OwnedPartition {
                         Uuid::randomUuid,
                         topic -> !absentTopics.contains(topic),
                         new ModernPorts(
-                                () -> MetadataImage.EMPTY, null, null, null, null, new GroupMemory(Long.MAX_VALUE))),
+                                () -> MetadataImage.EMPTY,
+                                null,
+                                null,
+                                null,
+                                null,
+                                new CoordinatorMemory(Long.MAX_VALUE))),
                 SERDE,
                 settings,
                 new ShardThreads(time, timers, loader));

@@ -1,19 +1,19 @@
-package io.barnabas.coordinator.group.common;
+package io.barnabas.coordinator.common;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The estimated heap that groups and committed offsets take in all active shards of a broker. They outlive the requests that made
- * them, by days or for ever. Any thread may call it.
+ * The estimated heap that groups, committed offsets and transactional ids take in all active shards of a broker. They outlive the
+ * requests that made them, by days or for ever. Any thread may call it.
  */
-public final class GroupMemory {
+public final class CoordinatorMemory {
     private final long limitBytes;
     private final AtomicLong bytes = new AtomicLong();
 
-    /** @param limitBytes beyond it, requests make no new groups. Groups are still loaded, and may grow by half, so it needs a margin */
-    public GroupMemory(long limitBytes) {
+    /** @param limitBytes beyond it, requests make no new groups or ids. These are still loaded, and may grow by half, so it needs a margin */
+    public CoordinatorMemory(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
@@ -25,10 +25,10 @@ public final class GroupMemory {
         return bytes.get();
     }
 
-    /** A flood of new groups must not stop the known ones, so these have a reserve. */
-    boolean hasRoom(long moreBytes, boolean isKnownGroup) {
+    /** A flood of new groups or ids must not stop the known ones, so these have a reserve. */
+    boolean hasRoom(long moreBytes, boolean isKnown) {
         long total = bytes.get() + moreBytes;
-        return (isKnownGroup ? total - total / 3 : total) < limitBytes;
+        return (isKnown ? total - total / 3 : total) < limitBytes;
     }
 
     /** @throws ApiException GROUP_MAX_SIZE_REACHED */
@@ -36,7 +36,7 @@ public final class GroupMemory {
         if (bytes.get() >= limitBytes) {
             throw new ApiException(
                     Errors.GROUP_MAX_SIZE_REACHED,
-                    "The groups and offsets of this coordinator take " + (bytes.get() >> 20)
+                    "The groups, offsets and transactional ids of this broker take " + (bytes.get() >> 20)
                             + " MiB, which is all that its heap allows. Delete unused groups, or give the brokers more heap.");
         }
     }
