@@ -60,16 +60,19 @@ final class EmptyBatches {
     long skip(long startOffset, long limitOffset) throws IOException {
         long next = startOffset;
         int skipped = 0;
-        for (LogSegment segment = segments.floor(startOffset);
-                segment != null;
-                segment = segments.higher(segment.baseOffset())) {
-            FileBatchCursor cursor = segment.translateOffset(next);
+        for (LogSegment segment : segments.between(startOffset, Long.MAX_VALUE)) {
+            FileBatchCursor cursor = segment.translateOffset(startOffset);
             for (; cursor != null; cursor = cursor.next() ? cursor : null) {
                 RecordBatch batch = cursor.header();
                 if (batch.lastOffset() >= limitOffset || skipped++ == MAX_SKIPPED) {
                     return Math.max(startOffset, next - 1);
                 }
-                if (batch.count() != 0) {
+                if (skipped > 1 && batch.headerOffset() < next) {
+                    throw new CorruptRecordException(
+                            "An offset near " + next + " in " + segment.logFile() + " is damaged");
+                }
+                // No checksum is checked here, so a damaged count alone must not hide records.
+                if (batch.count() != 0 || batch.sizeInBytes() > RecordBatch.RECORD_BATCH_OVERHEAD) {
                     return next;
                 }
                 next = batch.nextOffset();

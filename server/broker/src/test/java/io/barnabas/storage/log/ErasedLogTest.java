@@ -244,15 +244,38 @@ class ErasedLogTest {
     void shouldNotSkipDamageBehindEmptyBatches() throws IOException {
         // Given that the batch at offset 30 claims to be longer than its segment
         eraseRuns();
-        LogSegment segment = logs.log().state.local.segments().floor(30);
-        int length = segment.translateOffset(30).position() + Long.BYTES;
-        byte[] bytes = Files.readAllBytes(segment.logFile());
-        bytes[length + 1] = 1;
-        Files.write(segment.logFile(), bytes);
+        damageHeader(30, Long.BYTES + 1, 1);
 
         // When, then
         assertThrows(
                 CorruptRecordException.class, () -> logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true));
+    }
+
+    private void damageHeader(long offset, int position, int value) throws IOException {
+        LogSegment segment = logs.log().state.local.segments().floor(offset);
+        byte[] bytes = Files.readAllBytes(segment.logFile());
+        bytes[segment.translateOffset(offset).position() + position] = (byte) value;
+        Files.write(segment.logFile(), bytes);
+    }
+
+    @Test
+    void shouldNotSkipRecordsBehindAnEmptyBatchWhoseOffsetIsTooHigh() throws IOException {
+        eraseRuns();
+
+        damageHeader(29, Long.BYTES - 1, 31);
+
+        assertThrows(
+                CorruptRecordException.class, () -> logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true));
+    }
+
+    @Test
+    void shouldNotSkipRecordsWhoseCountIsDamaged() throws IOException {
+        eraseRuns();
+
+        damageHeader(30, RecordBatch.RECORD_BATCH_OVERHEAD - 1, 0);
+
+        FetchDataInfo read = logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true);
+        assertEquals(30, LogFixture.memory(read).firstBatch().baseOffset());
     }
 
     @Test
