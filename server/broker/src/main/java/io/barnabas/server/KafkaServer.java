@@ -183,10 +183,7 @@ public final class KafkaServer {
         logManager.register(monitoring.metrics());
         logManager.setLogDirFailureListener(this::onLogDirFailure);
         logServices = logServices(brokerId);
-        BrokerCoordination.await(
-                "the open erasures",
-                logServices.erasures().load(),
-                config.zooKeeper().connectionTimeoutMs());
+        readErasures();
         BrokerCoordination.await(
                 "the cluster's master key",
                 logServices.encryption().load(coordination.encryptionRules()),
@@ -201,6 +198,13 @@ public final class KafkaServer {
             cleaner.start();
         }
         return overrides;
+    }
+
+    private void readErasures() {
+        BrokerCoordination.await(
+                "the open erasures",
+                logServices.erasures().load(),
+                config.zooKeeper().connectionTimeoutMs());
     }
 
     private LogServices logServices(int brokerId) {
@@ -340,6 +344,8 @@ public final class KafkaServer {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while registering", e);
         }
+        // Erasures did not wait for this broker until now. Its first roles must know those that have finished.
+        readErasures();
     }
 
     /**

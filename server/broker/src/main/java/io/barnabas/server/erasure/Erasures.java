@@ -114,7 +114,10 @@ public final class Erasures implements AutoCloseable {
         rewrites.logs().upkeep().beforeServing(new AtStart());
     }
 
-    /** Reads the open erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. */
+    /**
+     * Reads the erasures. Wait for it before the logs are loaded, so that a replica that was away erases before it serves. Not after
+     * {@link #start}.
+     */
     public CompletableFuture<Void> load() {
         return read(future -> future)
                 .thenCompose(nothing -> fenceEndOffsets())
