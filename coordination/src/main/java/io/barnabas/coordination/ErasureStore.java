@@ -76,7 +76,7 @@ public interface ErasureStore {
     /** Empty if there is no such erasure. */
     CompletableFuture<Optional<Progress>> read(Uuid id);
 
-    /** An erasure {@link Erasure#withoutPartitions without its partitions}, for one read. Empty if there is none. */
+    /** An erasure {@link Erasure#withoutEndOffsets without its end offsets}, for one read. Empty if there is none. */
     CompletableFuture<Optional<Erasure>> summary(Uuid id);
 
     /** The summaries of the open erasures, and of the last thousand of each user that have ended; the oldest first. */

@@ -102,10 +102,13 @@ public record Erasure(
         return new Erasure(id, principal, reference, keys, fixed, state, createdMs, endedMs);
     }
 
-    /** The same without end offsets, which can be thousands. */
-    public Erasure withoutPartitions() {
+    /** The same without the values of the end offsets, which can be thousands. */
+    public Erasure withoutEndOffsets() {
         List<Topic> bare = topics.stream()
-                .map(topic -> new Topic(topic.name(), topic.id(), List.of()))
+                .map(topic -> new Topic(
+                        topic.name(),
+                        topic.id(),
+                        Collections.nCopies(topic.endOffsets().size(), UNFIXED)))
                 .toList();
         return new Erasure(id, principal, reference, keys, bare, state, createdMs, endedMs);
     }

@@ -48,6 +48,10 @@ public final class StoreErasureStore implements ErasureStore {
 
     private static final int MAX_ENDED_PER_USER = 1_000;
     private static final int MAX_ENDED = 5_000;
+    /** For one replica of each partition. ZooKeeper keeps all nodes in its heap. */
+    private static final long MAX_ENDED_BYTES = 16_000_000;
+
+    private static final int RECEIPT_BYTES = 60;
     // Any version: it only tells the watchers to look.
     private static final Write NOTIFICATION = Write.setData(ErasureZNode.OPEN, null, MetadataStore.ANY_VERSION);
 
@@ -179,7 +183,7 @@ public final class StoreErasureStore implements ErasureStore {
     public CompletableFuture<Optional<Erasure>> summary(Uuid id) {
         return Futures.optional(store.get(ErasureZNode.path(id)))
                 .thenApply(found -> found.flatMap(node -> Unreadable.skip(
-                        () -> ErasureZNode.decode(id, node.data()).withoutPartitions())));
+                        () -> ErasureZNode.decode(id, node.data()).withoutEndOffsets())));
     }
 
     private CompletableFuture<List<Erasure>> summaries(List<Uuid> ids) {
@@ -372,6 +376,7 @@ public final class StoreErasureStore implements ErasureStore {
     private static List<Erasure> surplus(List<Erasure> all) {
         Map<String, List<Erasure>> byUser = all.stream()
                 .filter(each -> each.state() != Erasure.State.OPEN)
+                .sorted(Comparator.comparingLong(Erasure::endedMs))
                 .collect(Collectors.groupingBy(
                         Erasure::principal, TreeMap::new, Collectors.toCollection(ArrayList::new)));
         List<Erasure> surplus = new ArrayList<>();
@@ -382,7 +387,24 @@ public final class StoreErasureStore implements ErasureStore {
             }
             surplus.add(most.remove(0));
         }
+        Map<String, Long> bytes = new TreeMap<>();
+        byUser.forEach((user, kept) -> bytes.put(
+                user, kept.stream().mapToLong(StoreErasureStore::receiptBytes).sum()));
+        while (bytes.values().stream().mapToLong(Long::longValue).sum() > MAX_ENDED_BYTES) {
+            String most = Collections.max(bytes.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
+            Erasure oldest = requireNonNull(byUser.get(most)).remove(0);
+            bytes.merge(most, -receiptBytes(oldest), Long::sum);
+            surplus.add(oldest);
+        }
         return surplus;
+    }
+
+    private static long receiptBytes(Erasure erasure) {
+        return erasure.topics().stream()
+                .mapToLong(topic -> topic.name().length()
+                        + (long) RECEIPT_BYTES * topic.endOffsets().size())
+                .sum();
     }
 
     private CompletableFuture<?> delete(Erasure old) {

@@ -14,6 +14,7 @@ import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.State;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -29,6 +30,7 @@ class ErasureLimitsTest {
 
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(Runnable::run, () -> 0);
     private final ErasureStore erasures = new StoreErasureStore(server.connect());
+    private List<Erasure.Topic> topics = List.of();
     private long count;
 
     @BeforeEach
@@ -39,7 +41,7 @@ class ErasureLimitsTest {
 
     private Erasure next(String user) {
         count++;
-        return new Erasure(new Uuid(1, count), user, "", 1, List.of(), State.OPEN, count, -1);
+        return new Erasure(new Uuid(1, count), user, "", 1, topics, State.OPEN, count, -1);
     }
 
     /** Returns how many requests were taken. */
@@ -113,6 +115,30 @@ class ErasureLimitsTest {
         erase("admin");
 
         assertEquals(Map.of("admin", 5L, "a", 999L, "b", 999L, "c", 999L, "d", 999L, "e", 999L), keptByUser());
+    }
+
+    @Test
+    void shouldTakeFromTheUserWithTheLargestReceiptsWhenAllTogetherAreTooLarge() {
+        storeEnded("admin", 50);
+        topics = List.of(new Erasure.Topic("wide", Uuid.ZERO_UUID, Collections.nCopies(10_000, 0L)));
+        storeEnded("tenant", 30);
+        topics = List.of();
+
+        erase("admin");
+
+        assertEquals(Map.of("admin", 51L, "tenant", 26L), keptByUser());
+    }
+
+    @Test
+    void shouldKeepTheReceiptsOfAnErasureThatWasOpenForLong() {
+        Erasure slow = next("admin");
+        erasures.create(slow, KEYS).join();
+        storeEnded("admin", 1_000);
+
+        erasures.end(erasures.read(slow.id()).join().orElseThrow(), State.DONE, count + 1)
+                .join();
+
+        assertTrue(erasures.read(slow.id()).join().isPresent());
     }
 
     @Test
