@@ -39,7 +39,7 @@ final class Preview {
      *
      * @param sum of the responses of the replica with the most records, but with the bytes that all replicas have read
      * @param holders the brokers that have any of the records
-     * @param searched whether any replica has answered
+     * @param searched whether any replica has read all its records
      * @param problem why replicas could not be searched, or null
      */
     record Found(
@@ -89,8 +89,12 @@ final class Preview {
             String problem = broker.host().isEmpty() ? "is absent." : useless.get(broker.id());
             if (problem == null) {
                 try {
-                    sums.put(broker.id(), searchAt(broker.id(), partition));
-                    continue;
+                    PreviewErasureResponseData sum = searchAt(broker.id(), partition);
+                    sums.put(broker.id(), sum);
+                    if (sum.unreadableOffset() < 0) {
+                        continue;
+                    }
+                    problem = "cannot read the records at offset " + sum.unreadableOffset() + ".";
                 } catch (ExecutionException e) {
                     problem = explain(broker.id(), (ApiException) e.getCause());
                 }
@@ -104,7 +108,7 @@ final class Preview {
                         .filter(broker -> sums.get(broker).records() > 0)
                         .sorted()
                         .toList(),
-                !sums.isEmpty(),
+                problems.size() < replicas.size(),
                 problems.isEmpty() ? null : String.join(" ", problems));
     }
 
@@ -144,6 +148,7 @@ final class Preview {
                     .get();
             sum.setRecords(sum.records() + part.records())
                     .setFirstOffset(sum.firstOffset() < 0 ? part.firstOffset() : sum.firstOffset())
+                    .setUnreadableOffset(sum.unreadableOffset() < 0 ? part.unreadableOffset() : sum.unreadableOffset())
                     .setLastOffset(Math.max(sum.lastOffset(), part.lastOffset()))
                     .setReadBytes(sum.readBytes() + part.readBytes())
                     .setMovesEnd(part.movesEnd())

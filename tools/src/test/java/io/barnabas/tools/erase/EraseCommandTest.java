@@ -173,6 +173,20 @@ class EraseCommandTest {
     }
 
     @Test
+    void shouldNotCountAPartitionAsSearchedIfNoReplicaCanReadAllOfIt() {
+        cluster.serve(ApiKeys.PREVIEW_ERASURE, (broker, request) -> {
+            PreviewErasureRequestData asked = (PreviewErasureRequestData) request;
+            boolean damaged = asked.partition() == 1 && asked.fromOffset() == 10;
+            return part(broker, asked).setUnreadableOffset(damaged ? 12 : -1);
+        });
+
+        assertEquals(0, run("--topic orders --key alice"));
+
+        assertPrinted("cannot read the records at offset 12.");
+        assertPrinted("in only 1 of 2 partitions.");
+    }
+
+    @Test
     void shouldEndWithTheReceiptsWhenTheRequestIsDone() {
         states.addAll(List.of(
                 erasure("open", "signed", "working"),

@@ -15,6 +15,7 @@ import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.ErasureStore.Progress;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.metadata.Erasure.Receipt;
+import io.barnabas.storage.compaction.BatchEraser;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
@@ -65,7 +66,9 @@ public final class ErasureRequests {
         try {
             SegmentRewriter.Inspected part =
                     SegmentRewriter.inspect(log, keys, Math.max(0, request.fromOffset()), PREVIEW_BYTES);
+            BatchEraser.Left unreadable = part.found().left();
             return new PreviewErasureResponseData()
+                    .setUnreadableOffset(unreadable == null ? -1 : unreadable.offset())
                     .setRecords(part.found().matches())
                     .setFirstOffset(part.found().firstMatch())
                     .setLastOffset(part.found().lastMatch())

@@ -7,6 +7,8 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.PreviewErasureRequestData;
+import io.barnabas.common.message.PreviewErasureResponseData;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -17,7 +19,9 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.Records;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +80,33 @@ class ErasedFetchTest extends ShareDeliveryFixture {
     void shouldSendTheLastEmptyBatchExceptToKafkaGo() {
         assertEquals(RecordBatch.RECORD_BATCH_OVERHEAD, fetch(11, 4, 0).sizeInBytes());
         assertEquals(0, fetch(10, 4, 0).sizeInBytes());
+    }
+
+    @Test
+    void shouldTellAPreviewWhichRecordsItCouldNotRead() throws IOException {
+        // Given a wrong checksum at offset 3
+        LogSegment segment = broker.logManager
+                .getLog(new TopicPartition("t", 0))
+                .orElseThrow()
+                .logSegments()
+                .get(0);
+        byte[] bytes = Files.readAllBytes(segment.logFile());
+        bytes[segment.translateOffset(4).position() - 1] ^= 1;
+        Files.write(segment.logFile(), bytes);
+        KeyHashes keys = KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("b".getBytes(UTF_8)));
+
+        // When
+        PreviewErasureResponseData preview = ask(
+                        ApiKeys.PREVIEW_ERASURE,
+                        0,
+                        new PreviewErasureRequestData()
+                                .setTopic("t")
+                                .setSecret(keys.secret())
+                                .setHashes(keys.hashes()))
+                .response();
+
+        // Then
+        assertEquals(3, preview.unreadableOffset());
     }
 
     @Test
