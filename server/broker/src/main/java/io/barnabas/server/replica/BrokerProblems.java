@@ -40,6 +40,9 @@ public final class BrokerProblems {
     /** The title for failed disks. */
     public static final String FAILED_DIRECTORIES = "Failed log directories";
 
+    /** The title for a broker that could not open its encrypted logs again. */
+    public static final String KEY_CHECK = "Failed check of the master key";
+
     private static final int MAX_EXAMPLES = 5;
 
     private final ReplicaManager replicas;
@@ -70,6 +73,7 @@ public final class BrokerProblems {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
                                 List.of(noZooKeeper(), failedDirectories(), fullDirectories(), gaps(), withheldLogs()),
+                                List.of(failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()))
                         .flatMap(List::stream)
@@ -151,6 +155,16 @@ public final class BrokerProblems {
             }
         });
         return problem;
+    }
+
+    private DescribedProblem failedKeyCheck() {
+        return problem(
+                        KEY_CHECK,
+                        "Restore the master key or the access to Vault. Until then, do not restart the broker: only its"
+                                + " memory may have the keys of its open logs. If the key is lost, see \"A missing or"
+                                + " wrong key\" in docs/encryption.md. To see the reason:",
+                        "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status")
+                .setCount(gauge("kafka.server", "Encryption", "KeyCheckFailed"));
     }
 
     private List<DescribedProblem> offlineReplicas() {

@@ -77,6 +77,13 @@ class BrokerProblemsTest {
                 1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
     }
 
+    @Test
+    void shouldReportAFailedKeyCheckWhileAllLogsAreOpen() {
+        broker.metrics.gauge(MetricName.of("kafka.server", "Encryption", "KeyCheckFailed"), () -> 1);
+
+        assertEquals(List.of("Failed check of the master key"), titles());
+    }
+
     private List<String> titles() {
         return problems.describe().problems().stream().map(each -> each.title()).toList();
     }

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 final class ReportedProblems {
     /** {@link DiskProblems} and {@link EncryptionProblems} say more about these. */
     private static final Set<String> SHOWN_ELSEWHERE =
-            Set.of(BrokerProblems.FAILED_DIRECTORIES, BrokerProblems.POSTPONED);
+            Set.of(BrokerProblems.FAILED_DIRECTORIES, BrokerProblems.POSTPONED, BrokerProblems.KEY_CHECK);
 
     private final BrokerClient brokers;
 
