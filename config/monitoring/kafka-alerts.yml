@@ -112,7 +112,7 @@ groups:
           summary: "{{ $labels.instance }} cannot unwrap its keys with the master key"
           description: >-
             Do not restart it: only its memory may still have the keys. Restore the key file, or the access to Vault. If the
-            master key is lost, provide a new one and use --rotate. To see the reason:
+            master key is lost, see "A missing or wrong key" in docs/encryption.md. To see the reason:
             bin/kafka-encryption.sh --bootstrap-server HOST:9092 --status
 
       - alert: KafkaEncryptedTopicExposed

@@ -126,8 +126,8 @@ final class MetadataStep implements Step {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("
                         + some(lagging) + "): a broker is down or behind."
                         + " kafka-topics.sh --describe --under-replicated-partitions lists them.");
-                advice.add("A reassignment waits for its new replicas without a limit: start their brokers, or end it"
-                        + " with kafka-reassign-partitions.sh --cancel.");
+                advice.add("If a reassignment is running, it waits for its new replicas without a limit: start their"
+                        + " brokers, or end it with kafka-reassign-partitions.sh --cancel.");
             }
         }
     }

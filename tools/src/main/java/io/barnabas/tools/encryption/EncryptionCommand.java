@@ -199,7 +199,8 @@ public final class EncryptionCommand extends AdminTool {
     private int rotate(Admin admin, Survey before) throws IOException, ExecutionException, InterruptedException {
         String added = options.keyFile == null ? null : KeyFile.addKey(Path.of(options.keyFile));
         if (added != null) {
-            out.println("Added the master key " + added + " to " + options.keyFile + ". Update your copy of the file.");
+            out.println("Added the master key " + added + " to " + options.keyFile
+                    + ". Back the file up now, and copy it to all brokers.");
         }
         Map<Integer, CompletableFuture<RewrapKeysResponseData>> asked = new TreeMap<>();
         before.brokers(Kind.BARNABAS)
@@ -229,7 +230,8 @@ public final class EncryptionCommand extends AdminTool {
         return follow(
                 admin,
                 survey -> Remaining.ofOldKeys(survey, newest, failures, added),
-                "No broker needs an older master key. Old copies of the disks still do, and stay readable while it exists.",
+                "No broker needs an older master key. You can remove it from the brokers. Old copies of the disks"
+                        + " still need it, and stay readable while it exists.",
                 "Keep the old master key: these brokers may still need it. To finish, run --rotate without --key-file.");
     }
 

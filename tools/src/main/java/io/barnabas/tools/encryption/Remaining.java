@@ -52,8 +52,9 @@ final class Remaining {
             if (broker.answer().masterKeyProblem() != null) {
                 remaining.add(broker, null, ": " + broker.answer().masterKeyProblem(), 0);
             } else if (differ && !key.isEmpty()) {
-                String text =
-                        " uses " + key + ", and other brokers do not. Give all the same key file, and run --rotate.";
+                String text = " uses " + key
+                        + ", and other brokers do not. Give every broker all these keys, with the right one as the"
+                        + " newest, and run --rotate.";
                 remaining.add(broker, null, text, 0);
             }
         }
@@ -174,7 +175,8 @@ final class Remaining {
                         broker,
                         null,
                         " has " + key
-                                + " as its newest master key, and other brokers do not. Add the newest key to all key files.",
+                                + " as its newest master key, and other brokers do not. Make the right key the last"
+                                + " one in all key files.",
                         0);
             }
         }

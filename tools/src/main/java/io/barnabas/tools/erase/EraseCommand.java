@@ -113,7 +113,8 @@ public final class EraseCommand extends AdminTool {
         }
         out.println(
                 any
-                        ? "Clients can read the erased records again. Erase the same keys again now: --status lists the requests."
+                        ? "Clients can read the erased records until a new request has erased the same keys. --status"
+                                + " lists the requests."
                         : "No leader has a log that is older than an erasure. Nothing was changed.");
         return SUCCESS;
     }

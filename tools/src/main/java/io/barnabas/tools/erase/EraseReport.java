@@ -211,7 +211,8 @@ final class EraseReport extends Report {
                     case "failing" -> "fails, and tries again: " + replica.problem();
                     default ->
                         replica.endOffset() < 0
-                                ? "waits for the end offset, which needs a leader and a committed log."
+                                ? "waits for the end offset, which needs a leader that serves and a committed log. If this"
+                                        + " lasts, run kafka-doctor.sh."
                                 : "is still working.";
                 };
     }

@@ -125,9 +125,9 @@ final class KeyCheck {
             String sentence = String.valueOf(e.getMessage());
             if (!sentence.equals(problem)) {
                 LOG.warn(
-                        "The check of the keys has failed, and is repeated. Do not restart this broker: only its memory"
-                                + " may still have the keys of its logs. Restore the master key. If it is lost, run"
-                                + " kafka-encryption.sh --rotate. {}",
+                        "The check of the keys has failed, and is repeated. {} Restore the master key. Until then, do"
+                                + " not restart this broker: only its memory may have the keys of its open logs. If the"
+                                + " key is lost, see \"A missing or wrong key\" in docs/encryption.md",
                         sentence);
             }
             problem = sentence;

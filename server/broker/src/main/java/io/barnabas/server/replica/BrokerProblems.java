@@ -143,7 +143,9 @@ public final class BrokerProblems {
                 "Logs that are older than an erasure",
                 "They may have erased records, for example from a restored disk, and are not served. A follower is"
                         + " copied anew when its leader serves. If such a log leads and no replica has a newer one,"
-                        + " accept it, and erase the keys again. See \"Restored disks\" in docs/erasure.md.",
+                        + " request the erasure of the same keys again, and accept the log. See \"Restored disks\" in"
+                        + " docs/erasure.md.",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
         replicas.forEachHosted((tp, hosted) -> {
             if (hosted.partition().isWithheld()) {
@@ -246,8 +248,10 @@ public final class BrokerProblems {
         DescribedProblem problem = problem(
                 "Stray logs",
                 "The broker has set these records aside, because they may be the last copy. Clients do not see them,"
-                        + " and they stay until you delete them. On the broker's machine, with DIR for the folder:",
-                "# Read them",
+                        + " and they stay until you delete them. A log that is older than an erasure has erased records,"
+                        + " and the broker deletes it if its new copy has all offsets. Do not take it back before you"
+                        + " have erased its keys again. On the broker's machine, with DIR for the folder:",
+                "# Read them. Add --key-file if they are encrypted",
                 "bin/kafka-dump-log.sh --print-data-log --files DIR/SEGMENT.log",
                 "# Take them back as a new topic. ID is this broker, and DATA is the log directory that gets rescued-0",
                 "bin/kafka-topics.sh --bootstrap-server HOST:PORT --create --topic rescued --replica-assignment ID"

@@ -84,9 +84,9 @@ final class EncryptionProblems {
             problems.add(new Problem(
                     true,
                     "Broker " + id + " cannot use its master key",
-                    answer.masterKeyProblem() + " Do not restart the broker: its open logs continue to work, with the"
-                            + " keys in its memory. Restore the master key. If it is lost, provide a new one and run"
-                            + " kafka-encryption.sh --rotate.",
+                    answer.masterKeyProblem() + " Restore the master key. Until then, do not restart the broker: its"
+                            + " open logs continue to work, with the keys in its memory. If the key is lost, see \"A"
+                            + " missing or wrong key\" in docs/encryption.md.",
                     status));
         }
         return problems;
