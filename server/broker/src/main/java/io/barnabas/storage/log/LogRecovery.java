@@ -107,7 +107,14 @@ final class LogRecovery {
                             + "rebuilding index files...",
                     ident,
                     segment.logFile());
-            recoverSegment(segment, null);
+            LogSegment next = segments.higher(segment.baseOffset());
+            if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
+                // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
+                ProducerState.before(segment, segments, context)
+                        .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch);
+            } else {
+                recoverSegment(segment, null);
+            }
             // No later flush reaches below the recovery point.
             segment.txnIndex().flush();
         }

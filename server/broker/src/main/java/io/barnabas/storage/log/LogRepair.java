@@ -355,14 +355,10 @@ public final class LogRepair {
             unindexable.add(segment);
             return;
         }
-        long base = segment.baseOffset();
         segment.offsetIndex().create();
         segment.timeIndex().create();
         if (withTransactions) {
-            boolean hasSnapshot = Files.exists(file(base, LogFileNames.SNAPSHOT));
-            ProducerState producers =
-                    new ProducerState(local.context(), local.directory(), hasSnapshot ? List.of(base) : List.of());
-            producers.rebuild(local.segments(), base);
+            ProducerState producers = ProducerState.before(segment, local.segments(), local.context());
             segment.txnIndex().clear();
             producers.recover(segment, null, 0, batch -> {});
         } else {

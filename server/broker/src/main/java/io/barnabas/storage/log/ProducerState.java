@@ -13,9 +13,11 @@ import io.barnabas.storage.producer.ProducerStateEntry;
 import io.barnabas.storage.producer.ProducerStateManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,6 +38,16 @@ final class ProducerState {
         this.context = context;
         this.manager = new ProducerStateManager(context.topicPartition(), context.producerIdExpirationMs());
         this.snapshots = new ProducerSnapshots(directory, snapshotOffsets);
+    }
+
+    /** The producers at the start of a segment, apart from the log's own. Later snapshots stay. */
+    static ProducerState before(LogSegment segment, LogSegments segments, LogContext context) throws IOException {
+        Path directory = segment.logFile().getParent();
+        long base = segment.baseOffset();
+        boolean hasSnapshot = Files.exists(directory.resolve(ProducerSnapshots.fileName(base)));
+        ProducerState producers = new ProducerState(context, directory, hasSnapshot ? List.of(base) : List.of());
+        producers.rebuild(segments, base);
+        return producers;
     }
 
     ProducerStateManager manager() {

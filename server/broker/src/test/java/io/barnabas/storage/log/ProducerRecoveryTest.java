@@ -3,8 +3,14 @@ package io.barnabas.storage.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,5 +108,41 @@ class ProducerRecoveryTest {
         // Then
         assertTrue(fixture.files().contains("00000000000000000003.snapshot"));
         expectDuplicate(again);
+    }
+
+    /** Apache's cleaner leaves the checksums outdated, and so does a crash after ours. */
+    @Test
+    void shouldKnowProducersWhenACompactedSegmentIsIndexedAgain() throws IOException {
+        // Given: a transaction begins before the second segment. Compaction removes its marker, and the batch of
+        // producer 9
+        log.appendAsLeader(LogFixture.producer(8L, 0, true, 1, fixture.now), 0, AppendContext.CLIENT);
+        LogFixture.inNewSegment(log, CONFIG, () -> append(log, 9L, 0, 1));
+        EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT, 0);
+        log.appendAsLeader(
+                MemoryRecords.withEndTransactionMarker(0, fixture.now, 8L, (short) 0, abort),
+                0,
+                AppendContext.COORDINATOR);
+        MemoryRecords kept = fixture.batch(1, 1);
+        log.appendAsLeader(kept, 0, AppendContext.CLIENT);
+        LogFixture.inNewSegment(log, CONFIG, () -> fixture.append(log, 1, 1));
+        log.flush();
+        Path checksums = fixture.directory().resolve("txnindex-checkpoint");
+        String outdated = Files.readString(checksums);
+        try (SegmentReplacement replacement = log.replacements().begin()) {
+            LogSegment cleaned = replacement.create(4L);
+            cleaned.append(List.of(kept));
+            cleaned.onBecomeInactiveSegment();
+            replacement.replace(cleaned, List.of(log.logSegments().get(1)));
+        }
+        log.close();
+        Files.writeString(checksums, outdated);
+
+        // When
+        UnifiedLog again = fixture.loadClean(CONFIG, 8L);
+
+        // Then
+        assertEquals(List.of(6L, 7L), LogFixture.offsets(again, 4L));
+        assertEquals(8L, again.lastStableOffset());
+        assertTrue(append(again, 9L, 0, 1).duplicate());
     }
 }
