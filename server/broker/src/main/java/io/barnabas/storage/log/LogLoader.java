@@ -171,8 +171,6 @@ final class LogLoader {
             startAnew(logStartOffset);
             logEndOffset = logStartOffset;
         }
-        // Epochs that were read from the batches would contradict the checkpoint at the next start.
-        epochs.truncateFromStart(checkpoint.logStartOffset());
         epochs.onLoaded(logStartOffset, logEndOffset);
         producers
                 .snapshots()

@@ -204,7 +204,8 @@ final class LogRecovery {
             hasErasedBatches |= EmptiedBatch.isErased(batch);
             int epoch = batch.partitionLeaderEpoch();
             if (epoch >= 0 && epoch > epochs.latestEpoch().orElse(-1)) {
-                epochs.assign(epoch, batch.baseOffset());
+                // An epoch below the log start would contradict the checkpoint at the next start.
+                epochs.assign(epoch, Math.max(batch.baseOffset(), checkpoint.logStartOffset()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -47,6 +47,8 @@ final class LostEpochs {
         if (!found.isEmpty()) {
             int last = found.get(found.size() - 1).epoch();
             known.stream().filter(entry -> entry.epoch() > last).forEach(found::add);
+            // An epoch below the log start would contradict the checkpoint at the next start.
+            LeaderEpochFileCache.raiseStart(found, logStartOffset);
             // With one write: after a crash, a file with only some of them would not be restored again.
             epochs.restore(found);
             LOG.warn("{} The leader epochs below offset {} were lost. Restored them from the log", ident, end);

@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.Compression;
@@ -59,6 +60,32 @@ class LogRecoveryTest {
         int startOf(int batch) {
             return batch == 0 ? 0 : ends.get(batch - 1);
         }
+    }
+
+    /** The epochs are read from the batches: before the recovery if those are flushed, and otherwise by it. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3})
+    void shouldKeepTheLogStartIfARecoveryOfLeaderEpochsIsInterrupted(long recoveryPoint) throws IOException {
+        // Given
+        LogFixture fixture = new LogFixture(root);
+        UnifiedLog log = fixture.create(CONFIG);
+        for (int i = 0; i < 5; i++) {
+            fixture.append(log, 1, 1);
+        }
+        log.closeHandlers();
+        Files.writeString(fixture.directory().resolve("leader-epoch-checkpoint"), "");
+        LogLoader.Checkpoint checkpoint = new LogLoader.Checkpoint(recoveryPoint, 2L, 5L, false);
+        int[] batches = {0};
+        LogLoader first = new LogLoader(
+                fixture.context(), fixture.directory(), LogConfig.of(CONFIG), checkpoint, () -> batches[0]++ > 0);
+        assertThrows(LoadCancelledException.class, first::load);
+        first.abandon();
+
+        // When
+        UnifiedLog again = fixture.load(CONFIG, checkpoint);
+
+        // Then
+        assertEquals(2L, again.logStartOffset());
     }
 
     private Written write() throws IOException {

@@ -139,7 +139,8 @@ public final class LeaderEpochFileCache {
         }
     }
 
-    private static boolean raiseStart(List<EpochEntry> entries, long startOffset) {
+    /** Cuts ascending entries off below the offset. Returns whether they have changed. */
+    public static boolean raiseStart(List<EpochEntry> entries, long startOffset) {
         boolean changes = !entries.isEmpty() && entries.get(0).startOffset() < startOffset;
         EpochEntry covering = null;
         while (!entries.isEmpty() && entries.get(0).startOffset() <= startOffset) {
