@@ -71,6 +71,8 @@ class DamagedFilesTest {
             Map.entry("txnindex-checkpoint", List.of(bit(-2, 0))),
             Map.entry("leader-epoch-checkpoint", List.of(bit(-2, 0))),
             Map.entry("partition.metadata", List.of(bit(0, 0))),
+            Map.entry("erasure.mark", List.of(bit(0, 7), bit(2, 6), bit(-2, 7))),
+            Map.entry("empty-batches", List.of()),
             Map.entry("encryption.key", List.of(bit(-2, 0))),
             Map.entry("log-start-offset-checkpoint", List.of(bit(-2, 2))),
             Map.entry("recovery-point-offset-checkpoint", List.of(bit(13, 1), bit(13, 2))),
@@ -232,6 +234,13 @@ class DamagedFilesTest {
             }
         }
         log.maybeIncrementLogStartOffset(LOG_START);
+        log.repair().updateErasureMark(none -> new ErasureMark(1, Set.of(new Uuid(3, 4))));
+        // Consumers read a log with this mark in another way, so one of the two has it.
+        if (encrypted) {
+            try (SegmentReplacement erasure = log.replacements().begin()) {
+                erasure.expectEmptyBatches();
+            }
+        }
         new OffsetCheckpointFile(logs.root, OffsetCheckpointFile.CLEANER).write(Map.of(TP, 6L));
         logs.manager.checkpointLogRecoveryOffsets();
         logs.manager.checkpointLogStartOffsets();
