@@ -141,8 +141,7 @@ public class LogManagerLogs implements PartitionLogs {
             try {
                 outdated = logManager.upkeep().hook().isOutdated(log);
             } catch (IOException e) {
-                // The role comes again, and a full disk may have room by then.
-                log.repair().setWithheld(true);
+                log.repair().onMarkFailed();
                 throw log.failed("Error while writing the erasure mark of " + topicPartition, e);
             }
             if (outdated && !log.repair().isWithheld()) {

@@ -47,6 +47,7 @@ public final class LogRepair {
 
     private volatile ErasureMark erasureMark = ErasureMark.NONE;
     private volatile boolean withheld;
+    private volatile boolean markFailed;
 
     LogRepair(LogState log, LogTopicId topicId, LogFlush flush, SegmentReplacements replacements) {
         this.log = log;
@@ -151,14 +152,23 @@ public final class LogRepair {
     public void setWithheld(boolean isWithheld) {
         boolean begins = isWithheld && !withheld;
         withheld = isWithheld;
+        markFailed = false;
         if (begins) {
+            askForRole();
+        }
+    }
+
+    /** Its role was refused because the mark could not be written. The role is asked for again, and a full disk may have room by then. */
+    public void onMarkFailed() {
+        if (!markFailed) {
+            markFailed = true;
             askForRole();
         }
     }
 
     /** Whether a later role may end a problem of this log. */
     boolean awaitsRole() {
-        return hasGaps() || isIncomplete() || withheld;
+        return hasGaps() || isIncomplete() || withheld || markFailed;
     }
 
     /** Marks the copy in another log directory as incomplete or withheld if this log is. */

@@ -49,6 +49,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     private LeaderAndIsrApplier applier;
     private Partition partition;
     private boolean otherServes;
+    private boolean isDiskFull;
 
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
@@ -70,6 +71,9 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     @Override
     public boolean isOutdated(UnifiedLog log) throws IOException {
+        if (isDiskFull) {
+            throw new IOException("No space left on device");
+        }
         log.repair().updateErasureMark(mark -> log.size() == 0 ? CURRENT : mark);
         return !log.repair().erasureMark().equals(CURRENT);
     }
@@ -187,6 +191,22 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         assertNotServed();
         assertEquals(3, log().logEndOffset());
         assertFalse(peers.told.toString().contains("follow orders-0 of"), peers.told::toString);
+        assertEquals(1, askedForRoles[0]);
+    }
+
+    @Test
+    void shouldAskForTheRoleAgainButNotCountAsRestoredIfTheMarkFindsNoRoom() {
+        // Given
+        int[] askedForRoles = {0};
+        manager.setRoomListener(() -> askedForRoles[0]++);
+        isDiskFull = true;
+
+        // When
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, tell(1, 1));
+        manager.lookForRoom();
+
+        // Then
+        assertFalse(log().repair().isWithheld());
         assertEquals(1, askedForRoles[0]);
     }
 
