@@ -45,9 +45,13 @@ class OpenErasureTest {
     void start(@TempDir Path root) throws IOException {
         logs = new RewrittenLogs(root).start();
         logs.append((int) END, "alice");
-        erasure = new OpenErasure(
+        erasure = open(END);
+    }
+
+    private OpenErasure open(long end) {
+        return new OpenErasure(
                 BROKER,
-                progress(END, BROKER),
+                progress(end, BROKER),
                 KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of("alice".getBytes(ISO_8859_1))),
                 new LogRewrites(logs.manager, logs.rewriter, thread, Time.SYSTEM),
                 new LogAges(logs.manager));
@@ -210,7 +214,7 @@ class OpenErasureTest {
         Arrays.fill(entries, (byte) 0xff);
         Files.write(first.resolveSibling("00000000000000000000.txnindex"), entries);
         logs.start();
-        erasure.update(progress(33, BROKER));
+        erasure = open(33);
 
         erasure.eraseAtStart(logs.log(), () -> false);
 
