@@ -16,7 +16,7 @@ import java.util.Set;
  * group wait for the last one.
  */
 final class FairMemory {
-    /** It takes so many users to double the memory with their small parts. */
+    /** The small parts of all users may exceed the capacity by half, which is enough for 32 of them. */
     private static final int SMALL_PARTS = 64;
 
     private final long capacity;
@@ -49,7 +49,9 @@ final class FairMemory {
     }
 
     private boolean fits(KafkaPrincipal user, long bytes) {
-        return held.getOrDefault(user, 0L) + bytes <= Math.max(capacity - usedBytes, capacity / SMALL_PARTS);
+        long freeBytes = capacity - usedBytes;
+        long smallPartBytes = Math.min(capacity / SMALL_PARTS, freeBytes + capacity / 2);
+        return held.getOrDefault(user, 0L) + bytes <= Math.max(freeBytes, smallPartBytes);
     }
 
     private void count(KafkaPrincipal user, long bytes) {

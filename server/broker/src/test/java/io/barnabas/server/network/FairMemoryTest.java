@@ -39,6 +39,16 @@ class FairMemoryTest {
     }
 
     @Test
+    void shouldBoundTheSmallPartsOfManyUsers() {
+        int taken = 0;
+        for (int user = 0; user < 1_000; user++) {
+            taken += takeAll(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "user-" + user));
+        }
+
+        assertEquals(150, taken);
+    }
+
+    @Test
     void shouldGrantTheLargestClaimBesideSmallOnes() {
         assertTrue(memory.claim(ALICE, 20).tryTake());
         assertTrue(memory.claim(ALICE, memory.share()).tryTake());
