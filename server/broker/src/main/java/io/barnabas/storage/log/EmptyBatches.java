@@ -77,8 +77,12 @@ final class EmptyBatches {
                 }
                 next = batch.nextOffset();
             }
-            // A cursor also ends at a damaged length. This throws then, so that the rest of the segment is not skipped.
-            segment.translateOffset(next);
+            LogSegment following = segments.higher(segment.baseOffset());
+            if (following != null) {
+                // A cursor also ends at a damaged length, or where the file was cut. A read throws then, so no records
+                // are skipped.
+                segment.read(next, following.baseOffset(), 0, 0, false);
+            }
         }
         return Math.max(startOffset, next - 1);
     }

@@ -36,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -264,6 +265,22 @@ class ErasedLogTest {
 
         damageHeader(29, Long.BYTES - 1, 31);
 
+        assertThrows(
+                CorruptRecordException.class, () -> logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true));
+    }
+
+    @Test
+    void shouldNotSkipTheEndOfASegmentThatWasCutBetweenTwoBatches() throws IOException {
+        // Given that the next segment begins with an empty batch
+        eraseRuns();
+        LogSegment segment = logs.log().state.local.segments().floor(30);
+        int size = segment.translateOffset(30).position();
+        assertTrue(segment.baseOffset() < 30);
+        logs.close();
+        Files.write(segment.logFile(), Arrays.copyOf(Files.readAllBytes(segment.logFile()), size));
+        logs.start().log().updateHighWatermark(40);
+
+        // When, then
         assertThrows(
                 CorruptRecordException.class, () -> logs.log().read(9, 100_000, FetchIsolation.HIGH_WATERMARK, true));
     }
