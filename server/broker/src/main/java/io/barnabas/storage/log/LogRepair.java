@@ -60,7 +60,7 @@ public final class LogRepair {
     /** Reads the marks among the names of the log's files. */
     void onLoaded(List<String> names) throws IOException {
         if (names.contains(ErasureMark.NAME)) {
-            erasureMark = ErasureMark.read(local.directory());
+            loadErasureMark();
         }
         incompleteBelow = names.stream()
                 .filter(name -> name.endsWith(LogFileNames.INCOMPLETE))
@@ -73,6 +73,18 @@ public final class LogRepair {
         if (hasGaps() || isIncomplete()) {
             log.logDir().onGap();
         }
+    }
+
+    private void loadErasureMark() throws IOException {
+        if (topicId.confirmErasureMark()) {
+            erasureMark = ErasureMark.read(local.directory());
+            return;
+        }
+        Path mark = local.directory().resolve(ErasureMark.NAME);
+        LOG.warn("{} Deleting {}, because an older backup was copied over its log", local.logIdent(), mark);
+        // Otherwise it would count again after a crash in the middle of the next update.
+        PlatformFiles.deleteIfExists(mark);
+        PlatformFiles.flushDirectory(local.directory());
     }
 
     /** Whether records above the log start offset are missing. */
@@ -137,6 +149,7 @@ public final class LogRepair {
         synchronized (local.directoryLock()) {
             ErasureMark next = change.apply(erasureMark);
             if (!next.equals(erasureMark) && !log.isClosed()) {
+                topicId.expectErasureMark(local.directory());
                 next.write(local.directory());
                 erasureMark = next;
             }

@@ -10,12 +10,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** The id of the topic a log belongs to, in memory and in {@code partition.metadata}. */
+/**
+ * The id of the topic a log belongs to, in memory and in {@code partition.metadata}.
+ *
+ * <p>The file also tells whether the log has an {@link ErasureMark}. A backup from before the first mark has this file too. If it is
+ * copied over the log, it leaves the newer mark in place, but replaces this file.
+ */
 final class LogTopicId {
     private final TopicPartition topicPartition;
     private final PartitionMetadataFile file;
     private volatile Uuid id;
     private boolean unflushed;
+    private boolean hasErasureMark;
 
     LogTopicId(TopicPartition topicPartition, Path directory) throws IOException {
         this.topicPartition = topicPartition;
@@ -39,8 +45,7 @@ final class LogTopicId {
                             + " folder. If the log is left from a deleted topic, move the folder away instead");
         }
         if (id == null) {
-            file.write(newId);
-            unflushed = true;
+            write(newId);
             id = newId;
         }
     }
@@ -52,8 +57,34 @@ final class LogTopicId {
 
     /** Writes the file again. */
     synchronized void restore() throws IOException {
-        file.write(id);
-        unflushed = true;
+        write(id);
+    }
+
+    private void write(Uuid topicId) throws IOException {
+        if (hasErasureMark) {
+            file.writeWithErasureMark(topicId);
+        } else {
+            file.write(topicId);
+            unflushed = true;
+        }
+    }
+
+    /** Returns false if the file is older than the mark that was found beside it. Without the file, nothing speaks against the mark. */
+    synchronized boolean confirmErasureMark() throws IOException {
+        hasErasureMark = id == null || file.namesErasureMark();
+        return hasErasureMark;
+    }
+
+    /**
+     * Call before a mark is written.
+     *
+     * @param directory the log's present one, which {@link #updateParent} may not have brought yet
+     */
+    synchronized void expectErasureMark(Path directory) throws IOException {
+        if (!hasErasureMark && id != null) {
+            new PartitionMetadataFile(directory).writeWithErasureMark(id);
+        }
+        hasErasureMark = true;
     }
 
     /** Forces what {@link #assign} wrote to the device. */

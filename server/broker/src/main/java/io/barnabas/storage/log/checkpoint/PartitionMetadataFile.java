@@ -11,6 +11,8 @@ public final class PartitionMetadataFile {
 
     private static final String VERSION_KEY = "version: ";
     private static final String TOPIC_ID_KEY = "topic_id: ";
+    /** Apache Kafka reads only the two lines before it. */
+    private static final String ERASURE_MARK_LINE = "\nerasure_mark: true";
 
     private volatile AtomicFile file;
 
@@ -50,7 +52,22 @@ public final class PartitionMetadataFile {
 
     /** Writes the topic id. It survives a crash of the machine only after {@link #flush}. */
     public void write(Uuid topicId) throws IOException {
-        file.write(VERSION_KEY + "0\n" + TOPIC_ID_KEY + topicId, false);
+        file.write(lines(topicId), false);
+    }
+
+    /** Writes the topic id, and that the log has an erasure mark. Returns when it is on the device. */
+    public void writeWithErasureMark(Uuid topicId) throws IOException {
+        file.write(lines(topicId) + ERASURE_MARK_LINE, true);
+    }
+
+    /** Whether {@link #writeWithErasureMark} has written the file. */
+    public boolean namesErasureMark() throws IOException {
+        String content = file.read();
+        return content != null && content.contains(ERASURE_MARK_LINE);
+    }
+
+    private static String lines(Uuid topicId) {
+        return VERSION_KEY + "0\n" + TOPIC_ID_KEY + topicId;
     }
 
     public void flush() throws IOException {
