@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -18,13 +19,17 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.partition.share.GivenUp;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.network.SocketServerTest;
+import io.barnabas.storage.encryption.FakeMasterKey;
+import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
@@ -166,9 +171,8 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
     @Test
     void shouldHoldTheDeadLettersOfAnEncryptedTopicUntilTheirTopicIsEncrypted() throws IOException {
         useDeadLetters("dlq.t", false, Map.of());
-        broker.cluster
-                .alter(ConfigEntity.topic("t"), stored -> Map.of("barnabas.encryption", "true"))
-                .join();
+        broker.logManager.upkeep().keys().use(new Keyring(new FakeMasterKey(), new Random(1), Time.SYSTEM));
+        encrypt("t", Map.of());
         produce(1);
         a.fetch(500);
 
@@ -179,12 +183,18 @@ class DeadLetterDeliveryTest extends ShareDeliveryFixture {
         String warning = assertThrows(CompletionException.class, attempt::join).getMessage();
         assertTrue(warning.contains("kafka-encryption.sh --enable --topic dlq.t"), warning);
         assertEquals(0, deadLetterWrites.get());
-        broker.cluster
-                .alter(
-                        ConfigEntity.topic("dlq.t"),
-                        stored -> Map.of(DeadLetterConfigs.GROUP_ENABLE, "true", "barnabas.encryption", "true"))
-                .join();
+        encrypt("dlq.t", Map.of(DeadLetterConfigs.GROUP_ENABLE, "true"));
         awaitStartOffset(1);
         assertEquals(1, deadLetters().size());
+    }
+
+    /** The test's broker has no thread that gives logs their keys. */
+    private void encrypt(String topic, Map<String, String> others) throws IOException {
+        Map<String, String> settings = new HashMap<>(others);
+        settings.put("barnabas.encryption", "true");
+        broker.cluster.alter(ConfigEntity.topic(topic), stored -> settings).join();
+        UnifiedLog log = broker.logManager.getLog(new TopicPartition(topic, 0)).orElseThrow();
+        SocketServerTest.await(() -> log.config().encrypted());
+        log.encryption().updateKey();
     }
 }
