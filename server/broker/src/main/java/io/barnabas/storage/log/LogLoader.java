@@ -14,6 +14,7 @@ import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
+import io.barnabas.storage.log.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -91,6 +92,19 @@ final class LogLoader {
     /** The log, ready for appends. Its directory must be there. */
     UnifiedLog load() throws IOException {
         begin();
+        return finish();
+    }
+
+    /**
+     * Loads a log that was flushed as a whole, but has no recovery point.
+     *
+     * @throws CorruptRecordException if a batch is damaged. Recovery would cut off all records from there on
+     */
+    UnifiedLog loadIfUndamaged() throws IOException {
+        begin();
+        for (LogSegment segment : segments.all()) {
+            new SegmentScan(segment).throwIfDamaged(true);
+        }
         return finish();
     }
 

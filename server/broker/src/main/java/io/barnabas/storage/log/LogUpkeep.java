@@ -253,7 +253,7 @@ public final class LogUpkeep {
                 configs.of(topic).withOverrides(Map.of(LogConfigKeys.ENCRYPTION, Boolean.toString(encrypted))),
                 new LogLoader.Checkpoint(0, 0, 0, false));
         try {
-            UnifiedLog log = loader.load();
+            UnifiedLog log = loader.loadIfUndamaged();
             try {
                 work.run(log);
             } finally {

@@ -35,9 +35,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ErasedLogTest {
@@ -125,6 +128,41 @@ class ErasedLogTest {
         assertTrue(RewrittenLogs.files(logs.root.resolve("orders-0.abc-stray"))
                 .toString()
                 .contains("bob"));
+    }
+
+    /** The positions are in the header of the segment or of the first batch, and in the records. */
+    @ParameterizedTest
+    @CsvSource({"false, 9", "false, 70", "true, 9", "true, 142"})
+    void shouldNotCutADamagedStrayLog(boolean encrypted, int position) throws IOException {
+        // Given
+        logs.encrypt(encrypted);
+        logs.append(20, "bob");
+        Path stray = logs.manager.setAside(logs.log());
+        Path segment = LogFileNames.file(stray, 0, LogFileNames.LOG);
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[position] ^= 1;
+        Files.write(segment, bytes);
+        Map<Path, String> before = RewrittenLogs.files(stray);
+
+        // When
+        assertThrows(
+                CorruptRecordException.class,
+                () -> logs.manager.upkeep().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE)));
+
+        // Then
+        assertEquals(before, RewrittenLogs.files(stray));
+    }
+
+    @Test
+    void shouldEraseAStrayLogThatEndsInPreallocatedSpace() throws IOException {
+        logs.append(2, "alice", "bob");
+        Path stray = logs.manager.setAside(logs.log());
+        Files.write(LogFileNames.file(stray, 0, LogFileNames.LOG), new byte[500], StandardOpenOption.APPEND);
+
+        logs.manager.upkeep().sweep(TP.topic(), log -> erase(log, Long.MAX_VALUE));
+
+        assertFalse(logs.isOnDisk("alice"));
+        assertTrue(logs.isOnDisk("bob"));
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.index.TimeIndexEntry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -88,10 +90,18 @@ public final class SegmentScan {
      * @throws io.barnabas.common.record.CorruptRecordException if {@link #recover} would cut the segment
      */
     public void throwIfDamaged() throws IOException {
+        throwIfDamaged(false);
+    }
+
+    /** @param mayBePreallocated whether zeros instead of a batch are the end of the segment */
+    public void throwIfDamaged(boolean mayBePreallocated) throws IOException {
         BatchReader reader = new BatchReader(segment.log());
         long nextOffset = segment.baseOffset();
         for (int position = 0; position < segment.size(); ) {
             RecordBatch batch = reader.readValid(position);
+            if (batch == null && mayBePreallocated && hasZerosAt(position)) {
+                return;
+            }
             if (batch == null || !segment.search().follows(batch, nextOffset)) {
                 segment.log().throwIfEncryptedWithoutKey();
                 throw segment.search().damaged(position);
@@ -99,6 +109,12 @@ public final class SegmentScan {
             position += batch.sizeInBytes();
             nextOffset = batch.nextOffset();
         }
+    }
+
+    private boolean hasZerosAt(int position) throws IOException {
+        byte[] header = new byte[RecordBatch.RECORD_BATCH_OVERHEAD];
+        segment.records().readInto(ByteBuffer.wrap(header), position);
+        return Arrays.equals(header, new byte[header.length]);
     }
 
     /**
