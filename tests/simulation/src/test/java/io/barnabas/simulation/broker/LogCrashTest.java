@@ -202,6 +202,8 @@ class LogCrashTest {
             if (!isServed(() -> logs.getOrCreate(partition, TOPIC_ID, true))) {
                 volume.makeRoom();
                 pass(1_500);
+                // As a broker does every few seconds. A transaction index that is built again needs room.
+                storage.manager().upkeep().retry(false);
                 if (!isServed(() -> logs.getOrCreate(partition, TOPIC_ID, true))) {
                     assertTrue(
                             storage.hasOfflineDirectory(), "The log is not served although its volume has room again");
