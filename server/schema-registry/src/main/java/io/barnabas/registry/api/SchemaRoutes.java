@@ -11,6 +11,7 @@ import io.barnabas.registry.service.Schemas;
 import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Store;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -57,8 +58,13 @@ final class SchemaRoutes {
         boolean includeDeleted = call.flag("deleted");
         boolean onlyLatest = call.flag("latestOnly");
         List<SchemaVersion> found = new ArrayList<>();
-        for (SchemaVersion version : startingWith(
-                store, call, call.request().parameter("subjectPrefix"), v -> includeDeleted || !v.isDeleted())) {
+        Predicate<Subject> hasPrefix = startingWith(call, call.request().parameter("subjectPrefix"));
+        Map<Subject, List<Subject>> aliases =
+                call.flag("aliases") ? store.read(state -> state.aliases(hasPrefix)) : Map.of();
+        for (SchemaVersion version : select(
+                store,
+                v -> (includeDeleted || !v.isDeleted())
+                        && (hasPrefix.test(v.subject()) || aliases.containsKey(v.subject())))) {
             int last = found.size() - 1;
             if (onlyLatest && last >= 0 && found.get(last).subject().equals(version.subject())) {
                 found.remove(last);
@@ -69,7 +75,6 @@ final class SchemaRoutes {
         String ruleType = call.request().parameter("ruleType");
         found.removeIf(
                 version -> !ruleType.isEmpty() && !version.content().contract().hasRuleOfType(ruleType));
-        Map<Subject, List<Subject>> aliases = call.flag("aliases") ? store.read(RegistryState::aliases) : Map.of();
         for (SchemaVersion version : call.page(found)) {
             ObjectNode element = SchemaJson.of(version);
             aliases.getOrDefault(version.subject(), List.of())
@@ -80,22 +85,22 @@ final class SchemaRoutes {
     }
 
     /**
-     * The versions of all subjects whose names start with a text, in order.
+     * The test whether the name of a subject starts with a text.
      *
      * @param prefix begins with {@code :*:} for subjects of all contexts
      */
-    static List<SchemaVersion> startingWith(Store store, Call call, String prefix, Predicate<SchemaVersion> condition) {
+    static Predicate<Subject> startingWith(Call call, String prefix) {
         boolean all = prefix.startsWith(ALL_CONTEXTS);
         Subject start = call.subject(all ? prefix.substring(ALL_CONTEXTS.length()) : prefix);
-        return store.read(state -> {
-            List<SchemaVersion> found = new ArrayList<>();
-            for (String context : all ? state.contexts() : List.of(start.context())) {
-                found.addAll(state.select(
-                        new Subject(context, ""),
-                        version -> version.subject().name().startsWith(start.name()) && condition.test(version)));
-            }
-            return found;
-        });
+        return subject -> (all || subject.context().equals(start.context()))
+                && subject.name().startsWith(start.name());
+    }
+
+    /** The versions of all contexts that fulfil a condition, sorted by qualified subject and number. */
+    static List<SchemaVersion> select(Store store, Predicate<SchemaVersion> condition) {
+        List<SchemaVersion> found = store.read(state -> state.selectAll(condition));
+        found.sort(Comparator.comparing(version -> version.subject().toString()));
+        return found;
     }
 
     private List<SchemaVersion> versions(Call call) {

@@ -35,8 +35,8 @@ final class SettingRoutes {
 
     private Answer changeMode(Call call) {
         ObjectNode request = call.content();
-        settings.changeMode(call.scope(), request.path("mode").asText(), call.flag("force"));
-        return Answer.json(SchemaJson.object().set("mode", request.get("mode")));
+        settings.changeMode(call.scope(), request.path("mode").asText(null), call.flag("force"));
+        return Answer.json(request.retain("mode"));
     }
 
     private static Answer mode(Mode mode) {

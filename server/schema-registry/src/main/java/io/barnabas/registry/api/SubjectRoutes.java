@@ -73,8 +73,9 @@ final class SubjectRoutes {
     private Answer list(Call call) {
         boolean hasPrefix = call.request().parameters().containsKey("subjectPrefix");
         String prefix = hasPrefix || call.context() != null ? call.request().parameter("subjectPrefix") : ":*:";
+        Predicate<Subject> isWanted = SchemaRoutes.startingWith(call, prefix);
         ArrayNode names = SchemaJson.array();
-        call.page(SchemaRoutes.startingWith(store, call, prefix, visible(call)).stream()
+        call.page(SchemaRoutes.select(store, visible(call).and(version -> isWanted.test(version.subject()))).stream()
                         .map(SchemaVersion::subject)
                         .distinct()
                         .filter(subject -> !call.flag("deletedOnly")

@@ -82,10 +82,10 @@ public final class RegistryState {
         return alias.isEmpty() ? subject : subject.resolve(alias);
     }
 
-    /** The aliases of each subject that has some. */
-    public Map<Subject, List<Subject>> aliases() {
+    /** The aliases that fulfil a condition, by the subject that they stand for. */
+    public Map<Subject, List<Subject>> aliases(Predicate<Subject> condition) {
         return configs.keySet().stream()
-                .filter(alias -> !resolveAlias(alias).equals(alias))
+                .filter(alias -> condition.test(alias) && !resolveAlias(alias).equals(alias))
                 .sorted()
                 .collect(Collectors.groupingBy(this::resolveAlias));
     }
@@ -178,17 +178,18 @@ public final class RegistryState {
 
     /** The versions that use one directly. */
     public List<SchemaVersion> referencing(SchemaVersion target, boolean includeDeleted) {
+        return selectAll(version -> (includeDeleted || !version.isDeleted())
+                && version.content().references().stream()
+                        .anyMatch(reference -> reference.version() == target.version()
+                                && version.subject()
+                                        .resolve(reference.subject())
+                                        .equals(target.subject())));
+    }
+
+    /** The versions of all contexts that fulfil a condition, in order. The caller may change the list. */
+    public List<SchemaVersion> selectAll(Predicate<SchemaVersion> condition) {
         List<SchemaVersion> found = new ArrayList<>();
-        for (String context : contexts.keySet()) {
-            found.addAll(select(
-                    new Subject(context, ""),
-                    version -> (includeDeleted || !version.isDeleted())
-                            && version.content().references().stream()
-                                    .anyMatch(reference -> reference.version() == target.version()
-                                            && version.subject()
-                                                    .resolve(reference.subject())
-                                                    .equals(target.subject()))));
-        }
+        contexts.keySet().forEach(context -> found.addAll(select(new Subject(context, ""), condition)));
         return found;
     }
 

@@ -64,10 +64,7 @@ public final class Deletions {
     /** Records can still name a schema that is deleted softly, so what it uses must stay readable. */
     private static void throwIfReferenced(RegistryState state, SchemaVersion version, boolean permanently) {
         if (!state.referencing(version, permanently).isEmpty()) {
-            throw new RegistryException(
-                    RegistryError.STILL_REFERENCED,
-                    "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + version.subject()
-                            + ",version=" + version.version() + "}.");
+            throw RegistryException.stillReferenced(version.subject(), version.version());
         }
     }
 

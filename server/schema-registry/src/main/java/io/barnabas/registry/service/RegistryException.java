@@ -36,4 +36,11 @@ public final class RegistryException extends RuntimeException {
     static RegistryException notPermitted(String message) {
         return new RegistryException(RegistryError.NOT_PERMITTED, message);
     }
+
+    static RegistryException stillReferenced(Subject subject, int version) {
+        return new RegistryException(
+                RegistryError.STILL_REFERENCED,
+                "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + subject + ",version="
+                        + version + "}.");
+    }
 }

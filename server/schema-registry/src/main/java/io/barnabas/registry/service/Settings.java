@@ -12,10 +12,11 @@ import io.barnabas.registry.model.Subject;
 import io.barnabas.registry.storage.Change;
 import io.barnabas.registry.storage.Store;
 import io.barnabas.schema.CompatibilityLevel;
+import io.barnabas.schema.SchemaReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Configurations and modes: global ones, and those of contexts and subjects. */
 public final class Settings {
@@ -132,7 +133,7 @@ public final class Settings {
             require(
                     !target.equals(alias)
                             && state.resolveAlias(target).equals(target)
-                            && !state.aliases().containsKey(alias),
+                            && !state.aliases(any -> true).containsKey(alias),
                     Config.ALIAS,
                     name,
                     "an alias cannot stand for an alias");
@@ -192,7 +193,9 @@ public final class Settings {
 
     /** @param orInherited whether to return the mode that applies if it has none of its own */
     public Mode mode(Subject scope, boolean orInherited) {
-        Mode own = store.read(state -> orInherited ? state.modeFor(scope) : state.mode(scope));
+        Mode own = store.read(state -> orInherited || state.mode(Subject.GLOBAL) == Mode.READONLY_OVERRIDE
+                ? state.modeFor(scope)
+                : state.mode(scope));
         if (own == null && !scope.equals(Subject.GLOBAL)) {
             throw new RegistryException(
                     RegistryError.MODE_NOT_SET, "Subject '" + scope + "' does not have subject-level mode configured");
@@ -200,16 +203,21 @@ public final class Settings {
         return own == null ? Mode.READWRITE : own;
     }
 
-    /** @param force whether to import schemas although there are some already */
+    /**
+     * Sets the mode of a subject, a context or the registry.
+     *
+     * @param name null to remove the mode
+     * @param force whether to import schemas although there are some already
+     */
     public void changeMode(Subject scope, String name, boolean force) {
-        Optional<Mode> mode = Mode.forName(name);
-        if (mode.isEmpty()) {
-            throw new RegistryException(
-                    RegistryError.INVALID_MODE,
-                    "Invalid mode. Valid values are READWRITE, READONLY, READONLY_OVERRIDE, and IMPORT.");
-        }
+        Mode mode = name == null
+                ? null
+                : Mode.forName(name)
+                        .orElseThrow(() -> new RegistryException(
+                                RegistryError.INVALID_MODE,
+                                "Invalid mode. Valid values are READWRITE, READONLY, READONLY_OVERRIDE, and IMPORT."));
         throwIfFixed();
-        store.write(() -> store.read(state -> decideMode(state, scope, mode.get(), force)));
+        store.write(() -> store.read(state -> decideMode(state, scope, mode, force)));
     }
 
     private void throwIfFixed() {
@@ -225,11 +233,26 @@ public final class Settings {
                 throw RegistryException.notPermitted("Cannot import since found existing subjects");
             }
             if (!state.select(scope, SchemaVersion::isDeleted).isEmpty()) {
+                throwIfReferencedFromOutside(state, scope);
                 changes.add(Change.removeDeleted(scope));
             }
         }
         changes.add(Change.mode(scope, mode));
         return new Store.Decision<>(changes, null);
+    }
+
+    /** Checks that all versions of a subject or context can be removed together. */
+    private static void throwIfReferencedFromOutside(RegistryState state, Subject scope) {
+        Predicate<Subject> isInside =
+                subject -> subject.equals(scope) || subject.wholeContext().equals(scope);
+        for (SchemaVersion user : state.selectAll(other -> !isInside.test(other.subject()))) {
+            for (SchemaReference reference : user.content().references()) {
+                Subject used = user.subject().resolve(reference.subject());
+                if (isInside.test(used) && state.versions(used).containsKey(reference.version())) {
+                    throw RegistryException.stillReferenced(used, reference.version());
+                }
+            }
+        }
     }
 
     /** Removes the mode of a subject or context, and returns it. */

@@ -197,4 +197,28 @@ class ContractDialogueTest extends Dialogues {
                         .replace("MAIL", tag.formatted("mail"))
                         .replace("ID", tag.formatted("id")));
     }
+
+    @Test
+    void shouldListTheSchemasOfAliasesThatHaveThePrefix() throws Exception {
+        play(
+                """
+                POST /subjects/real/versions {USER1}
+                  200 {"id":1}
+                POST /subjects/:.x:old/versions {USER2}
+                  200 {"id":1}
+                PUT /config/older {"alias":"real"}
+                  200 ...{}
+                PUT /config/ready {"alias":"real"}
+                  200 ...{}
+                GET /schemas?subjectPrefix=old
+                  200 []
+                GET /schemas?subjectPrefix=old&aliases=true
+                  200 [{REAL,"aliases":["older"]}]
+                GET /schemas?subjectPrefix=rea&aliases=true
+                  200 [{REAL,"aliases":["ready"]}]
+                GET /schemas?subjectPrefix=:*:&aliases=true
+                  200 [{"subject":":.x:old","version":1,"id":1,USER2},{REAL,"aliases":["older","ready"]}]
+                """
+                        .replace("REAL", "\"subject\":\"real\",\"version\":1,\"id\":1,USER1"));
+    }
 }

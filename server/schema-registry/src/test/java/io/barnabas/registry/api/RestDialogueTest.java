@@ -248,7 +248,7 @@ class RestDialogueTest extends Dialogues {
                 GET /contexts
                   200 [".",".x"]
                 GET /subjects
-                  200 ["a",":.x:a",":.x:b"]
+                  200 [":.x:a",":.x:b","a"]
                 GET /contexts/:.:/subjects
                   200 ["a"]
                 GET /contexts/.x/subjects
@@ -410,6 +410,65 @@ class RestDialogueTest extends Dialogues {
                   200 {"id":7}
                 GET /subjects/p/versions
                   200 [1]
+                """);
+    }
+
+    @Test
+    void shouldNotRemoveAReferencedVersionForAnImport() throws Exception {
+        play(
+                """
+                POST /subjects/:.x:p/versions {"schema":"{`type`:`fixed`,`name`:`P`,`size`:1}"}
+                  200 {"id":1}
+                POST /subjects/:.x:s/versions {"schema":"[`P`]","references":[{"name":"P","subject":"p","version":1}]}
+                  200 {"id":2}
+                DELETE /subjects/:.x:s
+                  200 [1]
+                DELETE /subjects/:.x:p
+                  200 [1]
+                PUT /mode/:.x:p {"mode":"IMPORT"}
+                  422 ...{"error_code":42206}
+                PUT /mode/:.x: {"mode":"IMPORT"}
+                  200 {"mode":"IMPORT"}
+                """);
+    }
+
+    @Test
+    void shouldClearAModeOnARequestWithoutOne() throws Exception {
+        play(
+                """
+                PUT /mode {"mode":"READONLY"}
+                  200 {"mode":"READONLY"}
+                PUT /mode/m {"mode":"IMPORT"}
+                  200 {"mode":"IMPORT"}
+                PUT /mode/m {"mode":""}
+                  422 ...{"error_code":42204}
+                PUT /mode/m {"mode":null}
+                  200 {"mode":null}
+                GET /mode/m
+                  404 ...{"error_code":40409}
+                PUT /mode {}
+                  200 {}
+                GET /mode
+                  200 {"mode":"READWRITE"}
+                """);
+    }
+
+    @Test
+    void shouldShowTheGlobalOverrideAsTheModeOfEverySubject() throws Exception {
+        play(
+                """
+                PUT /mode/own {"mode":"READWRITE"}
+                  200 ...{}
+                PUT /mode {"mode":"READONLY_OVERRIDE"}
+                  200 ...{}
+                GET /mode/own
+                  200 {"mode":"READONLY_OVERRIDE"}
+                GET /mode/other
+                  200 {"mode":"READONLY_OVERRIDE"}
+                DELETE /mode
+                  200 ...{}
+                GET /mode/own
+                  200 {"mode":"READWRITE"}
                 """);
     }
 }
